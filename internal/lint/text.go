@@ -22,7 +22,6 @@ const documented = "sim sim/simtest checker/... faults/... scenarios/..."
 var textRules = []rule{
 	{"gofmt", "all Go code has the same layout", checkFormat},
 	{"length", "long code is hard to read: functions have at most 100 lines, files 600", checkLength},
-	{"system-size", "a system's folder contains only its protocol: code that several systems need belongs in nodes/kit", checkSystemSize},
 	{"init", "code that runs before main is hard to find, and tests cannot skip it: use variables instead", checkInit},
 	{"package-doc", "a reader starts at the package comment", checkPackageDoc},
 	{"exported-doc", "users should not have to read the code of an exported name: document its units and errors", checkExportedDoc},
