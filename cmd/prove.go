@@ -7,12 +7,12 @@ import (
 	"io"
 	"math"
 	"math/rand/v2"
-	"os"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	engine "github.com/orrery-sim/orrery/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -58,8 +58,8 @@ The scenario can be a saved failure. Its run must now end ok.`,
 			fixed.Expect, fixed.Check = sim.OK, ""
 			runs := uint64(math.Ceil(math.Log1p(-sure) / math.Log1p(-rate)))
 			sweep := scenarios.Sweep{Scenario: &fixed, Options: o, From: from, To: from + runs - 1, Workers: workers, Stop: 1}
-			if os.Getenv(workerVariable) != "" {
-				return serveSeeds(sweep, c.InOrStdin())
+			if engine.IsWorker() {
+				return engine.Serve(sweep, c.InOrStdin())
 			}
 			sum, took, err := p.sweep(c, sweep, false, "")
 			if err != nil {

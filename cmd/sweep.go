@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	engine "github.com/orrery-sim/orrery/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"
@@ -52,8 +53,8 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", n)
 			}
 			sweep := scenarios.Sweep{Scenario: scenario, Options: o, From: from, To: to, Workers: workers, Stop: stop}
-			if os.Getenv(workerVariable) != "" {
-				return serveSeeds(sweep, c.InOrStdin())
+			if engine.IsWorker() {
+				return engine.Serve(sweep, c.InOrStdin())
 			}
 			sum, took, err := p.sweep(c, sweep, resume, share)
 			if err != nil {
@@ -92,8 +93,11 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 func (p program) sweep(c *cobra.Command, s scenarios.Sweep, resume bool, share string) (sum *scenarios.Summary, took time.Duration, err error) {
 	bar := newProgress(c.ErrOrStderr(), s.To-s.From+1)
 	s.Progress = bar.show
+	if p.alone {
+		s.Worker = func() (scenarios.Worker, error) { return engine.NewWorker(s) }
+	}
 	if share != "" {
-		sum, err = p.shared(c.Context(), s, share, c.ErrOrStderr())
+		sum, err = engine.Shared(c.Context(), s, share, c.ErrOrStderr())
 		bar.end()
 		return sum, bar.elapsed(), err
 	}
@@ -102,20 +106,19 @@ func (p program) sweep(c *cobra.Command, s scenarios.Sweep, resume bool, share s
 		bar.end()
 		return sum, bar.elapsed(), err
 	}
-	j, done, err := openJournal(s, resume)
+	j, done, err := engine.OpenJournal(s, resume)
 	if err != nil { // such as a home folder that is missing or read-only
 		fmt.Fprintf(c.ErrOrStderr(), "orrery: --resume will not work: %v\n", err)
 	}
 	s.Done = done
-	s.Worker = func() (scenarios.Worker, error) { return newWorker(s) }
 	s.Found = func(r scenarios.Seed) {
-		j.add(r)
+		j.Add(r)
 		bar.found(r)
 	}
 	sum, err = s.Run(c.Context())
 	bar.end()
 	finished := err == nil && uint64(sum.Done) == s.To-s.From+1
-	if e := j.close(finished); e != nil {
+	if e := j.Close(finished); e != nil {
 		fmt.Fprintf(c.ErrOrStderr(), "orrery: --resume will not work: %v\n", e)
 	} else if err == nil && !finished && j != nil && c.Flags().Lookup("resume") != nil {
 		fmt.Fprintln(c.ErrOrStderr(), "orrery: to continue, repeat the command with --resume")

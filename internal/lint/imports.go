@@ -33,7 +33,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " telemetry/... tui/...", "the player gets the systems as an argument, so it must not import them"},
 	{"web", core + " web", "the page gets the systems as an argument, so it must not import them"},
-	{"cmd", core + " internal/vet nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
+	{"cmd", core + " internal/sweep internal/vet nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
 	{"docs/...", "", "these are programs that know nothing of the simulation"},
@@ -80,6 +80,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"nodes/program", "github.com/tetratelabs/wazero go.yaml.in/yaml/v3", "it runs users' programs as WebAssembly, and scenario files describe them"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
 	{"internal/vet", "golang.org/x/tools", "orrery vet runs as a tool of go vet"},
+	{"internal/sweep", "github.com/nats-io", "machines share the seeds of a sweep through NATS"},
 	{"internal/steady", "pgregory.net/rapid", "it sets a flag of rapid"},
 	{"internal/...", "", "these packages check the project, so they need few dependencies"},
 }

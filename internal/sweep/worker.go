@@ -1,6 +1,4 @@
-//go:build !js
-
-package cmd
+package sweep
 
 import (
 	"bufio"
@@ -31,8 +29,11 @@ const (
 	patience = 5 * time.Minute
 )
 
-// serveSeeds is the main loop of a worker.
-func serveSeeds(s scenarios.Sweep, in io.Reader) error {
+// IsWorker reports whether a sweep has started this process. It must then call [Serve].
+func IsWorker() bool { return os.Getenv(workerVariable) != "" }
+
+// Serve is the main loop of a worker.
+func Serve(s scenarios.Sweep, in io.Reader) error {
 	out := os.Stdout
 	os.Stdout = os.Stderr // for whatever the simulated code prints
 	signal.Ignore(os.Interrupt)
@@ -90,7 +91,8 @@ func (t *tail) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-func newWorker(s scenarios.Sweep) (scenarios.Worker, error) {
+// NewWorker starts this program again, with the same arguments, as a worker.
+func NewWorker(s scenarios.Sweep) (scenarios.Worker, error) {
 	w := &worker{sweep: s, args: os.Args[1:], patience: patience}
 	return w, w.start()
 }

@@ -1,6 +1,4 @@
-//go:build !js
-
-package cmd
+package sweep
 
 import (
 	"bufio"
@@ -14,10 +12,10 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// A journal keeps the results of a sweep, one line per seed, so that --resume can go on after
+// A Journal keeps the results of a sweep, one line per seed, so that --resume can go on after
 // an interruption, a crash or a power loss. Its name depends on the program, the scenario and
 // all settings: a changed program starts anew. A nil journal keeps nothing.
-type journal struct {
+type Journal struct {
 	path string
 	file *os.File
 	err  error // the first
@@ -46,9 +44,9 @@ func journalPath(s scenarios.Sweep) (string, error) {
 	return filepath.Join(dir, "orrery", "sweeps", fmt.Sprintf("%x.jsonl", sum.Sum(nil))), nil
 }
 
-// openJournal opens the journal of a sweep. With resume, it returns the results in it;
+// OpenJournal opens the journal of a sweep. With resume, it returns the results in it;
 // without, it starts an empty one.
-func openJournal(s scenarios.Sweep, resume bool) (*journal, []scenarios.Seed, error) {
+func OpenJournal(s scenarios.Sweep, resume bool) (*Journal, []scenarios.Seed, error) {
 	path, err := journalPath(s)
 	if err != nil {
 		return nil, nil, err
@@ -56,7 +54,7 @@ func openJournal(s scenarios.Sweep, resume bool) (*journal, []scenarios.Seed, er
 	return openJournalAt(path, resume)
 }
 
-func openJournalAt(path string, resume bool) (*journal, []scenarios.Seed, error) {
+func openJournalAt(path string, resume bool) (*Journal, []scenarios.Seed, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return nil, nil, err
 	}
@@ -79,11 +77,11 @@ func openJournalAt(path string, resume bool) (*journal, []scenarios.Seed, error)
 		return nil, nil, err
 	}
 	_, err = f.Seek(whole, io.SeekStart)
-	return &journal{path: path, file: f}, done, err
+	return &Journal{path: path, file: f}, done, err
 }
 
-// add appends a result. What was written survives the end of this process.
-func (j *journal) add(r scenarios.Seed) {
+// Add appends a result. What was written survives the end of this process.
+func (j *Journal) Add(r scenarios.Seed) {
 	if j == nil {
 		return
 	}
@@ -96,8 +94,8 @@ func (j *journal) add(r scenarios.Seed) {
 	}
 }
 
-// close removes the journal if nothing is left to resume.
-func (j *journal) close(finished bool) error {
+// Close removes the journal if nothing is left to resume.
+func (j *Journal) Close(finished bool) error {
 	if j == nil {
 		return nil
 	}

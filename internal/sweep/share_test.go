@@ -1,10 +1,10 @@
-package cmd
+package sweep
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"net"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"testing"
@@ -12,8 +12,11 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"github.com/orrery-sim/orrery/nodes/echo"
 	"github.com/orrery-sim/orrery/scenarios"
 )
+
+var systems = scenarios.Catalog{echo.System}
 
 // TestShare lets two processes share a sweep after a third one has died. All seeds count once, even if the dead one had
 // published a result and had not confirmed its batch.
@@ -27,7 +30,7 @@ func TestShare(t *testing.T) {
 	}
 	address := probe.Addr().String()
 	probe.Close()
-	scenario, err := installed.systems.Load("echo/calm")
+	scenario, err := systems.Load("echo/calm")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +63,7 @@ func TestShare(t *testing.T) {
 	var all sync.WaitGroup
 	for range 2 {
 		all.Go(func() {
-			sum, err := installed.shared(t.Context(), s, address, &bytes.Buffer{})
+			sum, err := Shared(t.Context(), s, address, &bytes.Buffer{})
 			if err != nil || sum.Done != 33 || sum.Outcomes["dead"] != batchSize || sum.Outcomes["ok"] != 33-batchSize {
 				t.Errorf("%v: %+v", err, sum)
 			}
@@ -71,15 +74,19 @@ func TestShare(t *testing.T) {
 
 // TestShareMisuse explains addresses at which no server can be.
 func TestShareMisuse(t *testing.T) {
+	other := httptest.NewServer(nil) // it has the port, and is no server of NATS
+	defer other.Close()
+	scenario, err := systems.Load("echo/calm")
+	if err != nil {
+		t.Fatal(err)
+	}
 	for address, want := range map[string]string{
-		"nowhere":        "orrery: --share nowhere: expected an address such as 127.0.0.1:4222\n",
-		"192.0.2.1:4222": "no server answers, and none can start here",
+		"nowhere":                      "--share nowhere: expected an address such as 127.0.0.1:4222",
+		other.Listener.Addr().String(): "no server answers, and none can start here",
 	} {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-		var out, errs bytes.Buffer
-		if code := installed.execute(ctx, []string{"sweep", "echo/calm", "--share", address}, &out, &errs); code != failed || !strings.Contains(errs.String(), want) {
-			t.Errorf("%s: exit code %d, %s%s", address, code, &out, &errs)
+		_, err := Shared(t.Context(), scenarios.Sweep{Scenario: scenario}, address, &bytes.Buffer{})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", address, err)
 		}
-		cancel()
 	}
 }

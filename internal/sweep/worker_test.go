@@ -1,5 +1,4 @@
-package cmd
-
+package sweep
 import (
 	"context"
 	"os"
@@ -17,7 +16,7 @@ import (
 // wild returns a sweep in which seed 2 exits and seed 4 hangs.
 func wild(t *testing.T) scenarios.Sweep {
 	t.Helper()
-	s, err := installed.systems.Load("echo/calm")
+	s, err := systems.Load("echo/calm")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +37,7 @@ func wild(t *testing.T) scenarios.Sweep {
 
 // TestSecondProcess finds a system that depends on the number of cores, by a run in another process.
 func TestSecondProcess(t *testing.T) {
-	scenario, err := installed.systems.Load("echo/calm")
+	scenario, err := systems.Load("echo/calm")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +50,7 @@ func TestSecondProcess(t *testing.T) {
 	changed.System = &system
 	s := scenarios.Sweep{Scenario: &changed, From: 19, To: 21, Workers: 1}
 	if os.Getenv(workerVariable) != "" {
-		if err := serveSeeds(s, os.Stdin); err != nil {
+		if err := Serve(s, os.Stdin); err != nil {
 			t.Fatal(err)
 		}
 		os.Exit(0)
@@ -73,7 +72,7 @@ func TestSecondProcess(t *testing.T) {
 // TestWorkers checks that a sweep survives seeds whose code exits or never ends.
 func TestWorkers(t *testing.T) {
 	if os.Getenv(workerVariable) != "" {
-		if err := serveSeeds(wild(t), os.Stdin); err != nil {
+		if err := Serve(wild(t), os.Stdin); err != nil {
 			t.Fatal(err)
 		}
 		os.Exit(0)
@@ -90,7 +89,7 @@ func TestWorkers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.Found = func(r scenarios.Seed) { journaled = append(journaled, r); j.add(r) }
+	s.Found = func(r scenarios.Seed) { journaled = append(journaled, r); j.Add(r) }
 	sum, err := s.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +105,7 @@ func TestWorkers(t *testing.T) {
 	}
 
 	// A sweep that continues runs only what is missing. A line that was cut off counts as missing.
-	if err := j.close(false); err != nil {
+	if err := j.Close(false); err != nil {
 		t.Fatal(err)
 	}
 	text, err := os.ReadFile(path)
@@ -122,11 +121,11 @@ func TestWorkers(t *testing.T) {
 	}
 	ran := 0
 	s.Done, s.Found, s.Worker = done, func(scenarios.Seed) { ran++ }, nil
-	s.Scenario, _ = installed.systems.Load("echo/calm") // the last seed may be the one that hangs
+	s.Scenario, _ = systems.Load("echo/calm") // the last seed may be the one that hangs
 	if again, err := s.Run(context.Background()); err != nil || ran != 1 || again.Done != 6 {
 		t.Errorf("%d seeds ran again, %v: %+v", ran, err, again)
 	}
-	if err := j.close(true); err != nil {
+	if err := j.Close(true); err != nil {
 		t.Error(err)
 	}
 	if _, err := os.Stat(path); !os.IsNotExist(err) {

@@ -1,6 +1,4 @@
-//go:build !js
-
-package cmd
+package sweep
 
 import (
 	"context"
@@ -48,8 +46,9 @@ const (
 // batchLease is the time without a sign of life after which another process gets a batch. Tests change it.
 var batchLease = 20 * time.Second
 
-// shared runs a sweep together with all processes that run the same one with the same address.
-func (p program) shared(ctx context.Context, s scenarios.Sweep, address string, errs io.Writer) (*scenarios.Summary, error) {
+// Shared runs a sweep together with all processes that run the same one with the same address.
+// Without s.Worker, the seeds run in this process.
+func Shared(ctx context.Context, s scenarios.Sweep, address string, errs io.Writer) (*scenarios.Summary, error) {
 	c, err := joinCrew(ctx, s, address, errs)
 	if err != nil {
 		return nil, fmt.Errorf("--share %s: %w", address, err)
@@ -58,8 +57,8 @@ func (p program) shared(ctx context.Context, s scenarios.Sweep, address string, 
 	working, stop := context.WithCancel(ctx)
 	defer stop()
 	workers := scenarios.Parallel(s.Workers, c.last)
-	start := func() (scenarios.Worker, error) { return newWorker(s) }
-	if !p.alone {
+	start := s.Worker
+	if start == nil {
 		start = func() (scenarios.Worker, error) { return inProcess{s}, nil }
 	}
 	failed := make([]error, workers)
