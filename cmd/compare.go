@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/chart"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -39,7 +40,7 @@ it. The exit code is 0 even if checks fail.`,
 		ValidArgsFunction: p.scenarioNames,
 		RunE: func(c *cobra.Command, args []string) error {
 			if plot != "" {
-				if err := checkPlotName(plot); err != nil {
+				if err := chart.CheckName(plot); err != nil {
 					return err
 				}
 			}
@@ -135,7 +136,7 @@ func printTable(c *cobra.Command, t *compare.Table, asJSON bool, csv, plot strin
 		err = errors.Join(err, writeFile(csv, t.WriteCSV))
 	}
 	if plot != "" {
-		err = errors.Join(err, writePlot(plot, t))
+		err = errors.Join(err, writeFile(plot, func(w io.Writer) error { return chart.Write(w, plot, t) }))
 	}
 	code := 0
 	if c.Context().Err() != nil {

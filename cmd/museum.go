@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/museum"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -49,14 +50,14 @@ chosen so that a number fits. Such numbers are marked, and prove nothing.`,
 				return err
 			}
 			runs := scenarios.Sweep{From: from, To: to, Workers: workers}
-			var replayed []*replay
+			var replayed []*museum.Replay
 			for _, s := range list {
-				r, err := p.replay(c, s, runs)
+				r, err := museum.Run(p.systems, s, sweepWithProgress(c, runs))
 				if err != nil {
 					return err
 				}
 				if replayed = append(replayed, r); !asJSON {
-					r.write(c.OutOrStdout())
+					writeReplay(c.OutOrStdout(), r)
 				}
 			}
 			if asJSON {
@@ -94,107 +95,21 @@ func (p program) exhibits(names []string) (list []*scenarios.Scenario, err error
 	return list, nil
 }
 
-// replay is a published outage with the numbers of its runs.
-type replay struct {
-	Scenario string     `json:"scenario"`
-	Incident string     `json:"incident"`
-	Year     int        `json:"year"`
-	Source   string     `json:"source"`
-	Kind     string     `json:"kind"`
-	Fitted   string     `json:"fitted"`
-	Cure     string     `json:"cure,omitempty"`
-	Second   float64    `json:"second"` // how many seconds a second of the run stands for
-	Numbers  []compared `json:"numbers"`
+// sweepWithProgress returns a function that runs a scenario with the seeds of runs.
+func sweepWithProgress(c *cobra.Command, runs scenarios.Sweep) museum.Sweep {
+	return func(s *scenarios.Scenario, each func(*scenarios.Report)) error {
+		bar := newProgress(c.ErrOrStderr(), runs.To-runs.From+1)
+		defer bar.end()
+		runs.Scenario, runs.Each = s, each
+		runs.Progress = func(sum *scenarios.Summary) { bar.update(uint64(sum.Done), " of "+s.FullName()) }
+		if _, err := runs.Run(c.Context()); err != nil {
+			return err
+		}
+		return c.Context().Err()
+	}
 }
 
-// compared is a published number beside the measured ones. Times are in nanoseconds.
-type compared struct {
-	Means     string     `json:"means"`
-	Published float64    `json:"published"`
-	Band      [2]float64 `json:"band"`
-	Measured  *spread    `json:"measured"` // nil if no run has it
-	Cured     *spread    `json:"cured,omitempty"`
-	Verdict   string     `json:"verdict"`
-
-	number *scenarios.Number
-}
-
-// spread is a number of several runs.
-type spread struct {
-	Median float64 `json:"median"`
-	Least  float64 `json:"least"`
-	Most   float64 `json:"most"`
-}
-
-// The verdicts about a number.
-const (
-	predicted = "predicted"
-	differs   = "differs"
-	fitted    = "fitted" // it agrees, because a setting was chosen for that
-)
-
-// replay runs a scenario and its cure with all seeds.
-func (p program) replay(c *cobra.Command, s *scenarios.Scenario, runs scenarios.Sweep) (*replay, error) {
-	pub := s.Published
-	r := &replay{
-		Scenario: s.FullName(), Incident: pub.Incident, Year: pub.Year, Source: pub.Source, Kind: pub.Kind,
-		Fitted: pub.Fitted, Cure: pub.Cure, Second: pub.Second.Seconds(),
-	}
-	measured, err := spreads(c, s, pub.Numbers, runs)
-	if err != nil {
-		return nil, err
-	}
-	cured := make([]*spread, len(pub.Numbers))
-	if pub.Cure != "" {
-		cure, err := p.systems.Load(pub.Cure)
-		if err != nil {
-			return nil, fmt.Errorf("%s: cure: %w", s.FullName(), err)
-		}
-		if cured, err = spreads(c, cure, pub.Numbers, runs); err != nil {
-			return nil, err
-		}
-	}
-	for i := range pub.Numbers {
-		n := &pub.Numbers[i]
-		verdict := differs
-		if m := measured[i]; m != nil && n.Agrees(m.Median) {
-			verdict = predicted
-			if n.Fitted {
-				verdict = fitted
-			}
-		}
-		r.Numbers = append(r.Numbers, compared{n.Means, n.Value, [2]float64{n.Low, n.High}, measured[i], cured[i], verdict, n})
-	}
-	return r, nil
-}
-
-// spreads runs a scenario with all seeds, and returns a spread for each number. It is nil if no run has the number.
-func spreads(c *cobra.Command, s *scenarios.Scenario, numbers []scenarios.Number, runs scenarios.Sweep) ([]*spread, error) {
-	values := make([][]float64, len(numbers))
-	runs.Scenario = s
-	runs.Each = func(r *scenarios.Report) {
-		for i := range numbers {
-			if v, known := numbers[i].Of(r); known {
-				values[i] = append(values[i], v)
-			}
-		}
-	}
-	bar := newProgress(c.ErrOrStderr(), runs.To-runs.From+1)
-	runs.Progress = func(sum *scenarios.Summary) { bar.update(uint64(sum.Done), " of "+s.FullName()) }
-	defer bar.end()
-	if _, err := runs.Run(c.Context()); err != nil {
-		return nil, err
-	}
-	list := make([]*spread, len(numbers))
-	for i, v := range values {
-		if slices.Sort(v); len(v) > 0 {
-			list[i] = &spread{v[(len(v)-1)/2], v[0], v[len(v)-1]}
-		}
-	}
-	return list, c.Context().Err()
-}
-
-func (r *replay) write(out io.Writer) {
+func writeReplay(out io.Writer, r *museum.Replay) {
 	fmt.Fprintf(out, "%d: %s (%s)\n", r.Year, r.Incident, r.Scenario)
 	fmt.Fprintf(out, "  source  %s (%s)\n", r.Source, r.Kind)
 	indent := strings.Repeat(" ", 10)
@@ -207,8 +122,8 @@ func (r *replay) write(out io.Writer) {
 	}
 	rows := [][]string{{"", "published", "accepted", "measured", "cured", "number"}}
 	for _, n := range r.Numbers {
-		accepted := n.number.Text(n.Band[0]) + "-" + n.number.Text(n.Band[1])
-		rows = append(rows, []string{n.Verdict, n.number.Text(n.Published), accepted, n.Measured.text(n.number), n.Cured.text(n.number), n.Means})
+		accepted := n.Number.Text(n.Band[0]) + "-" + n.Number.Text(n.Band[1])
+		rows = append(rows, []string{n.Verdict, n.Number.Text(n.Published), accepted, spreadText(n.Measured, n.Number), spreadText(n.Cured, n.Number), n.Means})
 	}
 	if r.Cure == "" {
 		for i := range rows {
@@ -220,8 +135,8 @@ func (r *replay) write(out io.Writer) {
 	fmt.Fprintf(out, "\n%s\n", b.String())
 }
 
-// text returns the median, and the range if it matters.
-func (s *spread) text(n *scenarios.Number) string {
+// spreadText returns the median, and the range if it matters.
+func spreadText(s *museum.Spread, n *scenarios.Number) string {
 	if s == nil {
 		return "unknown"
 	}
@@ -233,7 +148,7 @@ func (s *spread) text(n *scenarios.Number) string {
 }
 
 // writeVerdicts counts the numbers that agree.
-func writeVerdicts(out io.Writer, list []*replay) {
+func writeVerdicts(out io.Writer, list []*museum.Replay) {
 	count := map[string]int{}
 	for _, r := range list {
 		for _, n := range r.Numbers {
@@ -244,6 +159,6 @@ func writeVerdicts(out io.Writer, list []*replay) {
 		fmt.Fprintln(out, "No scenario has published numbers.")
 		return
 	}
-	all := count[predicted] + count[fitted] + count[differs]
-	fmt.Fprintf(out, "%s: %d predicted, %d fitted, %d not met\n", record.Count(all, "number"), count[predicted], count[fitted], count[differs])
+	all := count[museum.Predicted] + count[museum.Fitted] + count[museum.Differs]
+	fmt.Fprintf(out, "%s: %d predicted, %d fitted, %d not met\n", record.Count(all, "number"), count[museum.Predicted], count[museum.Fitted], count[museum.Differs])
 }

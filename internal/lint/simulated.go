@@ -10,10 +10,10 @@ import (
 )
 
 // simulated are the packages whose code runs inside a world or computes the result of a run.
-const simulated = "sim/... faults/... checker/... nodes/... scenarios/..."
+const simulated = "sim/... faults/... checker/... nodes/... scenarios/... internal/wasm internal/importer"
 
 // stepped are the packages whose code runs inside a world.
-const stepped = "sim/... faults/... nodes/... scenarios/workload/..."
+const stepped = "sim/... faults/... nodes/... scenarios/workload/... internal/wasm internal/importer"
 
 var simulatedRules = []rule{
 	{"clock", "simulated code must use its node's clock: a run that reads the wall clock is different each time", banned("clock")},
@@ -43,8 +43,8 @@ var exceptions = []exception{
 	{"sim/simtest/t.go", "goroutine channel", "FailNow must end only the goroutine of its seed"},
 	{"sim/simtest/tool.go", "goroutine channel", "a test waits while a tool, such as the player, uses its world"},
 	{"nodes/systest/systest.go", "outside", "it runs go list to print the command that repeats a failure"},
-	{"nodes/program/build.go", "outside", "it runs the Go compiler before a run begins"},
-	{"nodes/program/memory.go", "sync", "worlds that run in parallel reuse the memory of programs that have ended"},
+	{"internal/wasm/build.go", "outside", "it runs the Go compiler before a run begins"},
+	{"internal/wasm/memory.go", "sync", "worlds that run in parallel reuse the memory of programs that have ended"},
 	{"nodes/program/client.go", "outside", "it uses package net/http only to encode requests and decode answers"},
 	{"checker/recorder.go", "clock sync", "the clients of a real system run in parallel and in real time"},
 	{"internal/steady/steady.go", "init", "it is imported for the effect of its init function"},

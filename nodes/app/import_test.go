@@ -13,7 +13,7 @@ import (
 
 // Each file runs as it is, and its application heals after the faults of the draft.
 func TestImports(t *testing.T) {
-	golden, err := filepath.Glob("from/testdata/*.golden")
+	golden, err := filepath.Glob("../../internal/importer/testdata/*.golden")
 	if err != nil || golden == nil {
 		t.Fatal(golden, err)
 	}
@@ -38,7 +38,7 @@ func TestImports(t *testing.T) {
 
 // The shares of a canary release are its weights, besides the copies of some requests.
 func TestCanary(t *testing.T) {
-	text, err := from.Files("from/testdata/canary.yaml")
+	text, err := from.Files("../../internal/importer/testdata/canary.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

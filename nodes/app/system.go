@@ -11,7 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/nodes/app/from"
+	"github.com/orrery-sim/orrery/internal/importer"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
@@ -25,7 +25,7 @@ var files embed.FS
 var System = func() *scenarios.System {
 	s := base()
 	s.Fields, s.Describe = []string{"users", "defaults", "services", "kubernetes"}, describe
-	s.Import = from.Files
+	s.Import = importer.Files
 	s.Place = func(*scenarios.Cluster) { panic("app: the scenario describes no application") }
 	return s
 }()

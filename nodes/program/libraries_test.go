@@ -3,6 +3,7 @@ package program
 import (
 	"flag"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -17,7 +18,7 @@ func TestLibraries(t *testing.T) {
 		t.Skip("without -libraries")
 	}
 	t.Chdir("../..")
-	if _, err := run("docs/libraries", nil, "go", "mod", "download"); err != nil {
+	if _, err := exec.Command("go", "-C", "docs/libraries", "mod", "download").Output(); err != nil {
 		t.Skip("the libraries cannot be downloaded: ", err)
 	}
 	files, err := filepath.Glob("docs/libraries/*.yaml")

@@ -79,7 +79,7 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 	var err error
 	if r.Program, err = Build(".", program); err != nil {
 		r.fail(fields["program"], "%v", err)
-	} else if fields["http"] != nil && !r.hasNetwork() {
+	} else if fields["http"] != nil && !r.code.HasNetwork() {
 		r.fail(fields["http"], "%s has no server: expected a Go package that uses package net. Other programs can have the field maelstrom", program)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -58,7 +59,7 @@ type request struct{ method, target, body string }
 // state is what the clients of a run share.
 type state struct {
 	ready  bool
-	guests map[string]*guest // by server: the program that it has started last
+	guests map[string]wasm.Process // by server: the program that it has started last
 }
 
 // describe returns the system of a program.
@@ -79,7 +80,7 @@ func describe(fields map[string]*yaml.Node) scenarios.Description {
 }
 
 func (d *deployment) place(c *scenarios.Cluster) {
-	all := &state{guests: map[string]*guest{}}
+	all := &state{guests: map[string]wasm.Process{}}
 	c.SetState(all)
 	var network *maelstrom.Network
 	if d.maelstrom != nil {
@@ -87,7 +88,7 @@ func (d *deployment) place(c *scenarios.Cluster) {
 	}
 	for _, name := range c.Servers() {
 		o := d.options
-		o.network, o.started = network, func(g *guest) { all.guests[name] = g }
+		o.network, o.started = network, func(g wasm.Process) { all.guests[name] = g }
 		for _, arg := range d.args {
 			o.Args = append(o.Args, expand(arg, name, c.Servers()))
 		}
@@ -153,7 +154,7 @@ func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc) {
 		i := slices.IndexFunc(c.Servers(), func(server string) bool { return !isReady(server) })
 		if all.ready = all.ready || i < 0; !all.ready && p.Elapsed()-start > patience {
 			server := c.Servers()[i]
-			p.Fail("program", "%s is not ready after %v: %s. %s", server, patience, why, all.guests[server].situation())
+			p.Fail("program", "%s is not ready after %v: %s. %s", server, patience, why, all.guests[server].Situation())
 		}
 	}
 }

@@ -1,6 +1,5 @@
-//go:build !js
-
-package cmd
+// Package chart draws a comparison as bar charts, in SVG or PNG.
+package chart
 
 import (
 	"fmt"
@@ -31,16 +30,16 @@ const (
 	plotMargin = 16 * vg.Length(1)
 )
 
-// checkPlotName returns an error if the file of a chart has an unknown format.
-func checkPlotName(path string) error {
+// CheckName returns an error if the file of a chart has an unknown format.
+func CheckName(path string) error {
 	if ext := filepath.Ext(path); ext != ".svg" && ext != ".png" {
 		return fmt.Errorf("--plot %s: expected a name that ends in .svg or .png", path)
 	}
 	return nil
 }
 
-// writePlot draws a small bar chart for each row of the table.
-func writePlot(path string, t *compare.Table) error {
+// Write draws a small bar chart for each row of the table, in the format of a file with this path.
+func Write(w io.Writer, path string, t *compare.Table) error {
 	charts, err := barCharts(t)
 	if err != nil {
 		return err
@@ -75,10 +74,8 @@ func writePlot(path string, t *compare.Table) error {
 			}
 		}
 	}
-	return writeFile(path, func(w io.Writer) error {
-		_, err := canvas.WriteTo(w)
-		return err
-	})
+	_, err = canvas.WriteTo(w)
+	return err
 }
 
 // barCharts returns the charts in rows. If the last row has empty places, they are nil.

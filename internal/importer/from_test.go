@@ -1,4 +1,4 @@
-package from
+package importer
 
 import (
 	"os"
@@ -9,7 +9,6 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/golden"
-	_ "github.com/orrery-sim/orrery/nodes/systest" // for its flag -systest.seeds
 )
 
 func TestDrafts(t *testing.T) {

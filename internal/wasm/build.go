@@ -1,4 +1,4 @@
-package program
+package wasm
 
 import (
 	"bytes"
@@ -55,13 +55,7 @@ var patches = []patch{
 	{"runtime/mgcpacer.go", "\t\treturn math.MaxInt64\n", "\t\treturn min(192<<20, math.MaxInt64)\n"},
 }
 
-// Build compiles a main package for the simulation. The package is a path such as ./cmd/server, seen from
-// the folder dir. The first build of a program takes up to a minute. Later ones compile only what has
-// changed: compiled code is in the user's cache folder, which gets no larger than 2 GiB.
-//
-// Nothing of the program runs during the build, and neither does a C compiler or another tool.
-//
-// The path can also be that of a WebAssembly file, such as node.wasm, which any language can have.
+// Build compiles the main package pkg, seen from the folder dir, or loads the WebAssembly file of that name.
 func Build(dir, pkg string) (*Program, error) {
 	if dir = filepath.Join(dir, pkg); filepath.IsAbs(pkg) { // it may be in a module of its own
 		dir = pkg

@@ -1,4 +1,4 @@
-package from
+package importer
 
 import (
 	"os"

@@ -1,9 +1,9 @@
-// Package from drafts an application from files that people already have: manifests of Kubernetes and Istio, Compose
+// Package importer drafts an application from files that people already have: manifests of Kubernetes and Istio, Compose
 // files, and configurations of nginx and Envoy.
 //
 // Such files say which services there are, but rarely who calls whom, and never how long the work takes. The
 // package guesses these, and marks each guess with a comment.
-package from
+package importer
 
 import (
 	"bytes"

@@ -1,4 +1,6 @@
-package program
+// Package wasm compiles programs to WebAssembly and runs them on simulated machines. It answers their system calls
+// with the disk, network and clock of package sim. Package nodes/program is its public face.
+package wasm
 
 import (
 	"bytes"
@@ -29,9 +31,7 @@ type Program struct {
 	isGo    bool // it never waits in a read, because its runtime polls
 }
 
-// Load returns the program in a WebAssembly file for WASI preview 1, which any language can have. Only [Build]
-// gives programs the network. The first load of a program takes up to several seconds, because it translates the
-// program into machine code.
+// Load translates a WebAssembly file for WASI preview 1 into machine code.
 func Load(wasm []byte) (*Program, error) {
 	isGo := bytes.Contains(wasm, []byte(mark))
 	wasm, err := prepare(wasm, isGo)
@@ -80,8 +80,8 @@ func (prog *Program) addCalls(ctx context.Context) error {
 	return nil
 }
 
-// hasNetwork reports whether the program can open connections. [Build] gives it the function for that.
-func (prog *Program) hasNetwork() bool {
+// HasNetwork reports whether the program can open connections. [Build] gives it the function for that.
+func (prog *Program) HasNetwork() bool {
 	return slices.ContainsFunc(prog.code.ImportedFunctions(), func(f api.FunctionDefinition) bool {
 		_, name, _ := f.Import()
 		return name == "sock_open"
@@ -156,39 +156,34 @@ func (g *guest) run(prog *Program) (status uint32) {
 	return 0
 }
 
-// Options describe how a node runs a program. The zero value runs it once, without arguments.
+// Options describe how a node runs a program.
 type Options struct {
 	Args []string // after the program's name
-	Env  []string // "NAME=value"; the program sees no other variables, except HOSTNAME, HOME and PWD
+	Env  []string // "NAME=value"
 
-	// Restart says when the program starts again after it has ended by itself. If it does not, and its
-	// exit status is not 0, the run ends as violated, with the last lines that it printed.
-	Restart      Restart
-	RestartAfter time.Duration // 0 means 100 ms, as with systemd
+	RestartOnSuccess bool          // after exit status 0
+	RestartOnFailure bool          // after any other status, which otherwise ends the run as violated
+	RestartAfter     time.Duration // 0 means 100 ms, as with systemd
 
-	network *maelstrom.Network // to which the standard input and output are connected, or nil
-	started func(g *guest)     // called at each start, or nil
+	Network *maelstrom.Network // to which the standard input and output are connected, or nil
+	Started func(Process)      // called at each start, or nil
 }
 
-// Restart is a restart policy, as in Compose files.
-type Restart string
+// Process is a program that a node has started.
+type Process struct{ g *guest }
 
-// The restart policies.
-const (
-	Never     Restart = "" // "no" in Compose files
-	OnFailure Restart = "on-failure"
-	Always    Restart = "always"
-)
+// Situation says why clients may not reach the program.
+func (p Process) Situation() string { return p.g.situation() }
 
 // Boot returns the boot function of a node that runs the program.
 func (prog *Program) Boot(o Options) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		g := newGuest(p, &o)
-		if o.started != nil {
-			o.started(g)
+		if o.Started != nil {
+			o.Started(Process{g})
 		}
-		if o.network != nil {
-			g.join(o.network, !prog.isGo)
+		if o.Network != nil {
+			g.join(o.Network, !prog.isGo)
 		}
 		g.end(g.run(prog))
 	}
@@ -203,7 +198,7 @@ func (g *guest) end(status uint32) {
 	p.Print(fmt.Sprintf("exit status %d", status))
 	switch {
 	case n.Terminating():
-	case o.Restart == Always || o.Restart == OnFailure && status != 0:
+	case o.RestartOnSuccess && status == 0, o.RestartOnFailure && status != 0:
 		boots, losses := n.Incarnation(), n.Usage(sim.PowerLoss).Count
 		wait := o.RestartAfter
 		if wait <= 0 {
