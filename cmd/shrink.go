@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 	"github.com/orrery-sim/orrery/scenarios/story"
@@ -98,12 +99,13 @@ func saveSmallest(c *cobra.Command, config shrink.Config, file string) (*shrink.
 		}
 		return nil, 0, err
 	}
+	if err := os.MkdirAll(filepath.Dir(target), 0o755); err != nil {
+		return nil, 0, err
+	}
+	r.Scenario.Described = locate.Moved(r.Scenario.Described, config.Scenario.File, target)
 	text := r.Scenario.YAML()
 	if file == "" {
 		file = freeName(filepath.Join(dir, r.Scenario.Name), text)
-		if err := os.MkdirAll(dir, 0o755); err != nil {
-			return nil, 0, err
-		}
 	}
 	r.Scenario.File = file
 	return r, bar.elapsed(), writeFile(file, func(w io.Writer) error { _, err := w.Write(text); return err })

@@ -17,8 +17,8 @@ func (p program) siteCommand() *cobra.Command {
 		Long: `Write a web site into a folder: a page that plays every scenario, and the simulator for the browser. Open
 index.html, or put the folder on any web server. The page needs no network.
 
-This builds the program again for the browser, so it needs Go, and the module of the program in the
-current folder.`,
+This builds the program again for the browser, so it needs Go. It finds its source in the folder from
+which it was installed or in the current module, or downloads its own version.`,
 		Args: one("a folder", "public"),
 		RunE: func(c *cobra.Command, args []string) error {
 			fmt.Fprintln(c.ErrOrStderr(), "building the simulator for the browser: this can take a minute or two")

@@ -42,7 +42,12 @@ func (r *reader) describe(n *yaml.Node, s *Scenario) (names []string) {
 		if len(given) == 0 {
 			continue
 		}
-		d := base.Describe(given)
+		var d Description
+		if base.DescribeFile != nil {
+			d = base.DescribeFile(r.file, given)
+		} else {
+			d = base.Describe(given)
+		}
 		for _, f := range d.Errors {
 			r.fail(f.Node, "%s", f.Text)
 		}

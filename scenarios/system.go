@@ -30,6 +30,9 @@ type System struct {
 	// field "system".
 	Fields   []string
 	Describe func(fields map[string]*yaml.Node) Description
+	// DescribeFile replaces Describe, unless it is nil. It also gets the path of the scenario file, so that
+	// fields can name files beside it.
+	DescribeFile func(file string, fields map[string]*yaml.Node) Description
 	// Import drafts a scenario file from files of other tools, such as Kubernetes manifests. A path can be a
 	// folder. The result is nil if it knows none of them. It can be nil.
 	Import func(paths ...string) ([]byte, error)

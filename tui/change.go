@@ -232,8 +232,7 @@ func (m *Model) saveAs(name string, failed error) {
 					m.saveAs(name, err)
 					return
 				}
-				m.show(&dialog{title: "saved " + filepath.Base(saved.Scenario) + " and " + filepath.Base(saved.Test), text: fmt.Sprintf(
-					"Outcome: %s. To repeat the run:\n\n  %s run %s\n  %s\n\nesc closes this.", saved.Outcome, m.program(), saved.Scenario, saved.Run)})
+				m.show(m.savedDialog(saved))
 			}
 		})
 	})
@@ -257,3 +256,15 @@ func (m *Model) reproduce() {
 }
 
 func (m *Model) program() string { return cmp.Or(m.config.Program, "orrery") }
+
+// savedDialog says how to repeat a saved run.
+func (m *Model) savedDialog(saved play.Saved) *dialog {
+	title := "saved " + filepath.Base(saved.Scenario)
+	test := "\nThere is no Go test: it needs the system as a variable of a package in this module."
+	if saved.Test != "" {
+		title += " and " + filepath.Base(saved.Test)
+		test = "  " + saved.Run
+	}
+	const text = "Outcome: %s. To repeat the run:\n\n  %s run %s\n%s\n\nesc closes this."
+	return &dialog{title: title, text: fmt.Sprintf(text, saved.Outcome, m.program(), saved.Scenario, test)}
+}

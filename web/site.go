@@ -19,6 +19,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -26,8 +27,8 @@ import (
 // WriteSite writes a site into a folder: a page with all scenarios of some systems, and the simulator. Any
 // web server can serve the folder, and the page also opens from it directly.
 //
-// The simulator is this program, built again for the browser. So WriteSite needs Go, and the module of the
-// program in the current folder.
+// The simulator is this program, built again for the browser. So WriteSite needs Go, and the source of the
+// program: the folder from which it was built, the current module, or a version that Go can download.
 func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error {
 	list, err := systems.Scenarios()
 	if err != nil {
@@ -103,7 +104,14 @@ func buildEngine(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	root, err := goTool(ctx, "env", "GOROOT")
+	if _, err := exec.LookPath("go"); err != nil {
+		return nil, errors.New("the simulator is built with Go, and there is no program go here\nhint: install Go from https://go.dev/dl")
+	}
+	source, err := locate.Command(ctx, info)
+	if err != nil {
+		return nil, err
+	}
+	root, err := goTool(ctx, source, "env", "GOROOT")
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +120,7 @@ func buildEngine(ctx context.Context) ([]byte, error) {
 		return nil, fmt.Errorf("this installation of Go cannot build for the browser: %w", err)
 	}
 	file := filepath.Join(dir, "engine.wasm")
-	if _, err := goTool(ctx, "build", "-trimpath", "-ldflags=-s -w", "-o", file, info.Path); err != nil {
+	if _, err := goTool(ctx, source, "build", "-trimpath", "-ldflags=-s -w", "-o", file, info.Path); err != nil {
 		return nil, err
 	}
 	wasm, err := os.Open(file)
@@ -123,17 +131,14 @@ func buildEngine(ctx context.Context) ([]byte, error) {
 	return engineScript(string(runtime), wasm)
 }
 
-func goTool(ctx context.Context, args ...string) (string, error) {
+func goTool(ctx context.Context, dir string, args ...string) (string, error) {
 	c := exec.CommandContext(ctx, "go", args...)
-	c.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	c.Dir, c.Env = dir, append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	var errs strings.Builder
 	c.Stderr = &errs
 	out, err := c.Output()
-	if errors.Is(err, exec.ErrNotFound) {
-		return "", errors.New("the simulator is built with Go, and there is no program go here\nhint: install Go from https://go.dev/dl")
-	}
 	if err != nil {
-		return "", fmt.Errorf("go %s: %w\n%s\nhint: run this in the module of the program", args[0], err, strings.TrimSpace(errs.String()))
+		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, strings.TrimSpace(errs.String()))
 	}
 	return string(out), nil
 }

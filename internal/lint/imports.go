@@ -15,7 +15,7 @@ var importRules = []rule{
 }
 
 // core are the packages that all layers above the scenarios may import.
-const core = "sim sim/record checker/... faults/... scenarios/... internal/suggest"
+const core = "sim sim/record checker/... faults/... scenarios/... internal/locate internal/suggest"
 
 // layers lists the packages of the project that each package may import. The first row that matches
 // a package applies, and every package needs one. Tests may import anything, except that tests of
@@ -33,11 +33,12 @@ var layers = []struct{ pkg, may, why string }{
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " telemetry/... tui/...", "the player gets the systems as an argument, so it must not import them"},
 	{"web", core + " web", "the page gets the systems as an argument, so it must not import them"},
-	{"cmd", core + " internal/sweep internal/vet internal/museum internal/class internal/chart nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
+	{"cmd", core + " internal/examples internal/sweep internal/vet internal/museum internal/class internal/chart nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
 	{"internal/wasm", "sim nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
 	{"internal/importer internal/museum internal/class internal/chart", core, "this machinery must not depend on a system or a view"},
+	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
 	{"docs/...", "", "these are programs that know nothing of the simulation"},
 	{"internal/lint", "internal/vet", "the house rules must not depend on the code that they check"},
 	{"internal/vet internal/golden internal/suggest internal/steady", "", "these packages must not depend on the code that they check"},
@@ -83,6 +84,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"internal/wasm", "github.com/tetratelabs/wazero", "it runs users' programs as WebAssembly"},
 	{"internal/chart", "gonum.org/v1/plot", "it draws charts"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
+	{"internal/locate", "go.yaml.in/yaml/v3", "it changes the path of a program in a scenario file"},
 	{"internal/vet", "golang.org/x/tools", "orrery vet runs as a tool of go vet"},
 	{"internal/sweep", "github.com/nats-io", "machines share the seeds of a sweep through NATS"},
 	{"internal/steady", "pgregory.net/rapid", "it sets a flag of rapid"},

@@ -2,7 +2,7 @@
 // A scenario file describes it:
 //
 //	scenario: my-store
-//	program: ./cmd/server                   # a main package, seen from the current folder
+//	program: ./cmd/server                   # a main package, in the current folder, beside the file or above it
 //	replicas: 3                             # n1, n2 and n3
 //	args: [-id, "{name}", -peers, "{others:8080}"]
 //	env: {LOG_LEVEL: info}                  # each variable is also a knob

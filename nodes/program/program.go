@@ -1,8 +1,10 @@
 package program
 
 import (
+	"path/filepath"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/sim"
@@ -18,7 +20,16 @@ type Program struct{ code *wasm.Program }
 // Nothing of the program runs during the build, and neither does a C compiler or another tool.
 //
 // The path can also be that of a WebAssembly file, such as node.wasm, which any language can have.
-func Build(dir, pkg string) (*Program, error) { return newProgram(wasm.Build(dir, pkg)) }
+func Build(dir, pkg string) (*Program, error) {
+	code, err := wasm.Build(dir, pkg)
+	if err != nil {
+		return nil, err
+	}
+	if !filepath.IsAbs(pkg) {
+		pkg = filepath.Join(dir, pkg)
+	}
+	return newProgram(code, locate.TellTest(pkg))
+}
 
 // Load returns the program in a WebAssembly file for WASI preview 1, which any language can have. Only [Build]
 // gives programs the network. The first load of a program takes up to several seconds, because it translates the

@@ -10,6 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -18,7 +19,9 @@ import (
 // parser reads the fields of a scenario file that describe a program, and collects all errors.
 type parser struct {
 	*deployment
-	errors []scenarios.Finding
+	file     string
+	errors   []scenarios.Finding
+	warnings []scenarios.Finding
 }
 
 func (r *parser) fail(n *yaml.Node, format string, args ...any) {
@@ -75,6 +78,11 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 	}
 	if len(r.errors) > 0 {
 		return
+	}
+	program, hidden := locate.Program(program, r.file)
+	if hidden != "" {
+		text := fmt.Sprintf("the program is %s in the current folder, not %s beside this file", program, hidden)
+		r.warnings = append(r.warnings, scenarios.Finding{Node: fields["program"], Text: text})
 	}
 	var err error
 	if r.Program, err = Build(".", program); err != nil {

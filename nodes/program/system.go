@@ -25,7 +25,8 @@ var files embed.FS
 // System is a program that the scenario file names.
 var System = func() *scenarios.System {
 	s := base()
-	s.Fields, s.Describe, s.Import = fieldNames, describe, draft.Scenario
+	s.Fields, s.DescribeFile, s.Import = fieldNames, describe, draft.Scenario
+	s.Describe = func(fields map[string]*yaml.Node) scenarios.Description { return describe("", fields) }
 	s.Place = func(*scenarios.Cluster) { panic("program: the scenario names no program") }
 	return s
 }()
@@ -63,11 +64,11 @@ type state struct {
 }
 
 // describe returns the system of a program.
-func describe(fields map[string]*yaml.Node) scenarios.Description {
-	r := &parser{deployment: &deployment{http: map[string]*request{}}}
+func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
+	r := &parser{file: file, deployment: &deployment{http: map[string]*request{}}}
 	s := base()
 	r.read(fields, s)
-	d := scenarios.Description{System: s, Workload: workload.Defaults, Errors: r.errors}
+	d := scenarios.Description{System: s, Workload: workload.Defaults, Errors: r.errors, Warnings: r.warnings}
 	if len(s.Workloads) > 0 {
 		d.Workload.Kind = s.Workloads[0]
 	}

@@ -17,6 +17,7 @@ import (
 	"unicode"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -24,7 +25,7 @@ import (
 // Saved are the files of a saved session.
 type Saved struct {
 	Scenario string // path of the scenario file
-	Test     string // path of the Go test
+	Test     string // path of the Go test, or "" if no package declares the system as a variable
 	Run      string // the line that runs the test
 	Outcome  string // how the run ends
 }
@@ -41,16 +42,18 @@ var nameForm = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
 
 // Save writes a script as a scenario file, DIR/NAME.yaml, and as a Go test beside it
 // that repeats it. It runs the script to know how it ends. It never
-// overwrites a file, and writes both files or none.
+// overwrites a file, and writes both files or none. If a test in DIR could not import the
+// system, both go into the system's package.
 func Save(script Script, dir, name string) (Saved, error) {
 	var saved Saved
 	if err := CheckName(name); err != nil {
 		return saved, err
 	}
-	pack, err := packageName(dir)
+	from, err := sourceOf(script.Scenario.System, dir)
 	if err != nil {
 		return saved, err
 	}
+	dir = from.Dir
 	saved.Scenario = filepath.Join(dir, name+".yaml")
 	saved.Test = filepath.Join(dir, strings.ReplaceAll(name, "-", "_")+"_test.go")
 	for _, path := range []string{saved.Scenario, saved.Test} {
@@ -62,15 +65,16 @@ func Save(script Script, dir, name string) (Saved, error) {
 	if err != nil {
 		return saved, err
 	}
-	text, err := testText(pack, name, s, report)
+	s.Described = locate.Moved(s.Described, script.Scenario.File, saved.Scenario)
+	if from.Catalog == "" {
+		return Saved{Scenario: saved.Scenario, Outcome: report.Status}, writeNew(saved.Scenario, s.YAML())
+	}
+	text, err := testText(from, name, s, report)
 	if err != nil {
 		return saved, err
 	}
 	saved.Outcome = report.Status
-	saved.Run = "go test -run '^" + testName(name) + "$' ./" + strings.TrimPrefix(filepath.ToSlash(dir), "./")
-	if dir == "." || dir == "" {
-		saved.Run = "go test -run '^" + testName(name) + "$' ."
-	}
+	saved.Run = "go test -run '^" + testName(name) + "$' " + locate.Relative(".", dir)
 	if err := writeNew(saved.Scenario, s.YAML()); err != nil {
 		return saved, err
 	}
@@ -143,7 +147,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/nodes"
+	{{.Import}}
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -151,7 +155,7 @@ import (
 {{range .Acts}}//
 //	{{.}}
 {{end}}func {{.Test}}(t *testing.T) {
-	scenario, err := nodes.All.Load("./{{.Name}}.yaml")
+	scenario, err := {{.Catalog}}.Load("./{{.Name}}.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -178,14 +182,15 @@ import (
 `))
 
 // testText is the Go test of a session.
-func testText(pack, name string, s *scenarios.Scenario, r *scenarios.Report) ([]byte, error) {
+func testText(from source, name string, s *scenarios.Scenario, r *scenarios.Report) ([]byte, error) {
 	var acts []string
 	for _, f := range s.Faults {
 		acts = append(acts, f.String())
 	}
 	var b bytes.Buffer
 	err := testTemplate.Execute(&b, map[string]any{
-		"Package": pack, "Name": name, "Test": testName(name), "System": s.System.Name, "Seed": s.DefaultSeed(), "Acts": acts, "Hash": r.Hash,
+		"Package": from.Package, "Import": from.Import, "Catalog": from.Catalog,
+		"Name": name, "Test": testName(name), "System": s.System.Name, "Seed": s.DefaultSeed(), "Acts": acts, "Hash": r.Hash,
 	})
 	if err != nil {
 		return nil, err

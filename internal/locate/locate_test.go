@@ -1,0 +1,88 @@
+package locate
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/fstest"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// tree makes a new folder with some files the current one.
+func tree(t *testing.T, files map[string]string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	all := fstest.MapFS{}
+	for name, text := range files {
+		all[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	if err := os.CopyFS(".", all); err != nil {
+		t.Fatal(err)
+	}
+}
+
+var programs = map[string]string{
+	"store/main.go":             "package main",
+	"library.go":                "package library",
+	"shop/main.go":              "package main",
+	"shop/store/main.go":        "package main",
+	"shop/api/main.go":          "package main",
+	"shop/node.wasm":            "",
+	"shop/testdata/fail/a.yaml": "",
+	"shop/other/.git":           "",
+	"saved/a.yaml":              "",
+}
+
+func TestProgram(t *testing.T) {
+	tree(t, programs)
+	for _, c := range []struct{ path, file, found, hidden string }{
+		{"./store", "a.yaml", "./store", ""},
+		{"./store", "saved/a.yaml", "./store", ""},
+		{"./store", "shop/a.yaml", "./store", "shop/store"},
+		{"./api", "shop/a.yaml", "shop/api", ""},
+		{".", "shop/a.yaml", "shop", ""},
+		{"node.wasm", "shop/a.yaml", "shop/node.wasm", ""},
+		{"./api", "shop/testdata/fail/a.yaml", "shop/api", ""},
+		{"./api", "shop/other/a.yaml", "./api", ""},
+		{"./missing", "shop/a.yaml", "./missing", ""},
+	} {
+		found, hidden := Program(c.path, c.file)
+		if filepath.ToSlash(found) != c.found || filepath.ToSlash(hidden) != c.hidden {
+			t.Errorf("%+v: found %q, hidden %q", c, found, hidden)
+		}
+	}
+}
+
+func TestMoved(t *testing.T) {
+	tree(t, programs)
+	for _, c := range []struct{ path, from, to, want string }{
+		{"./api", "shop/a.yaml", "shop/testdata/fail/b.yaml", "./api"},
+		{"./api", "shop/a.yaml", "b.yaml", "./shop/api"},
+		{"./api", "shop/a.yaml", "saved/b.yaml", "../shop/api"},
+		{"./store", "a.yaml", "shop/b.yaml", "../store"},
+	} {
+		fields := []field{{&yaml.Node{Value: "program"}, &yaml.Node{Value: c.path}}}
+		if got := Moved(fields, c.from, c.to)[0].Value.Value; got != c.want || fields[0].Value.Value != c.path {
+			t.Errorf("%+v: the copy has %q, the original %q", c, got, fields[0].Value.Value)
+		}
+	}
+}
+
+func TestCandidates(t *testing.T) {
+	const maker = `func build() *scenarios.System { return &scenarios.System{Name: "a"} };`
+	for source, want := range map[string][]candidate{
+		`var A, b = &scenarios.System{Name: "a"}, &scenarios.System{Name: name}`: {{"A", "a"}, {"b", ""}},
+		`var A = func() *scenarios.System { return nil }()`:                      {{"A", ""}},
+		`func main() { var a = &scenarios.System{Name: "a"} }`:                   nil,
+		`var Check = &scenarios.Check{Name: "a"}`:                                nil,
+		maker:                     {{"build()", "a"}},
+		maker + `var A = build()`: {{"A", "a"}},
+	} {
+		tree(t, map[string]string{"a.go": "package a\n" + source})
+		if got := (Package{GoFiles: []string{"a.go"}}).candidates(); !slices.Equal(got, want) {
+			t.Errorf("%s: %v, expected %v", source, got, want)
+		}
+	}
+}

@@ -1,0 +1,122 @@
+// Package locate finds source code on the user's machine: the program that a scenario file names, the
+// declaration of a system, and the source of the running command.
+package locate
+
+import (
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// Program returns the path of the program that a scenario file names, seen from the current folder.
+// It looks in the current folder, then beside the file, then in the folders above the file. If it finds no
+// program, it returns the path as it is.
+//
+// If the current folder hides another program beside the file, hidden is the path of that program.
+func Program(path, file string) (found, hidden string) {
+	if filepath.IsAbs(path) || file == "" {
+		return path, ""
+	}
+	if !isProgram(path) {
+		if near, ok := nearFile(path, file); ok {
+			return near, ""
+		}
+		return path, ""
+	}
+	if beside := filepath.Join(filepath.Dir(file), path); isProgram(beside) && !same(beside, path) {
+		return path, beside
+	}
+	return path, ""
+}
+
+// nearFile looks for a program beside a file and above it. It does not leave the file's repository.
+func nearFile(path, file string) (string, bool) {
+	for dir := filepath.Dir(file); exists(dir); dir = filepath.Join(dir, "..") {
+		if candidate := filepath.Join(dir, path); isProgram(candidate) {
+			return candidate, true
+		}
+		if exists(filepath.Join(dir, ".git")) || same(dir, filepath.Join(dir, "..")) {
+			break
+		}
+	}
+	return "", false
+}
+
+// field is a field of a scenario file that describes its system.
+type field = struct{ Key, Value *yaml.Node }
+
+// Moved returns the fields of the scenario file from, for a copy in the file to. The copy finds the same program
+// from any current folder. The folder of the copy must exist.
+func Moved[F ~field](fields []F, from, to string) []F {
+	i := slices.IndexFunc(fields, func(f F) bool { return field(f).Key.Value == "program" })
+	if i < 0 {
+		return fields
+	}
+	key, value := field(fields[i]).Key, *field(fields[i]).Value
+	program, _ := Program(value.Value, from)
+	if filepath.IsAbs(value.Value) || !isProgram(program) {
+		return fields
+	}
+	if near, ok := nearFile(value.Value, to); ok && same(near, program) {
+		return fields
+	}
+	value.Value = Relative(filepath.Dir(to), program)
+	moved := slices.Clone(fields)
+	moved[i] = F{key, &value}
+	return moved
+}
+
+// Relative returns the way from a folder to a path as the go command takes it, such as ./store or ../store.
+// It returns the absolute path if there is no such way, as between two drives.
+func Relative(dir, path string) string {
+	way, err := filepath.Rel(absolute(dir), absolute(path))
+	switch {
+	case err != nil:
+		return absolute(path)
+	case way != "." && filepath.IsLocal(way):
+		return "./" + filepath.ToSlash(way)
+	}
+	return filepath.ToSlash(way)
+}
+
+func absolute(path string) string {
+	if abs, err := filepath.Abs(path); err == nil {
+		return abs
+	}
+	return path
+}
+
+// isProgram reports whether the path is a WebAssembly file, or a folder with package main.
+func isProgram(path string) bool {
+	if filepath.Ext(path) == ".wasm" {
+		return exists(path)
+	}
+	entries, err := os.ReadDir(path)
+	return err == nil && slices.ContainsFunc(entries, func(entry os.DirEntry) bool {
+		name := entry.Name()
+		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+			return false
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), filepath.Join(path, name), nil, parser.PackageClauseOnly)
+		return err != nil || f.Name.Name == "main" // the compiler explains a file that does not parse
+	})
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func same(a, b string) bool {
+	first, err := os.Stat(a)
+	if err != nil {
+		return false
+	}
+	second, err := os.Stat(b)
+	return err == nil && os.SameFile(first, second)
+}
