@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/orrery-sim/orrery/internal/examples"
 	"github.com/orrery-sim/orrery/internal/suggest"
 )
 
@@ -139,6 +140,9 @@ func nearestFile(err error) string {
 	var of *fs.PathError
 	if !errors.As(err, &of) || !errors.Is(err, fs.ErrNotExist) {
 		return ""
+	}
+	if examples.Has(of.Path) {
+		return "\nhint: this is an example of the manual: orrery examples tour && cd tour"
 	}
 	entries, e := os.ReadDir(filepath.Dir(of.Path))
 	if e != nil {

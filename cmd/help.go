@@ -18,7 +18,7 @@ var commandGroups = []struct {
 	title string
 	names []string
 }{
-	{"Look around", []string{"tui", "lesson", "museum", "list", "explain", "site"}},
+	{"Look around", []string{"tui", "lesson", "museum", "list", "explain", "examples", "site"}},
 	{"Run scenarios", []string{"run", "sweep", "prove", "compare", "alerts", "incidents"}},
 	{"Find the cause of a failure", []string{"trace", "odds", "shrink"}},
 	{"Bring your own", []string{"new", "import", "vet", "check"}},
