@@ -8,32 +8,9 @@ import (
 	"text/tabwriter"
 )
 
-// recordedResult is a result of an earlier measurement, with the result of synctest from
-// the same day.
-type recordedResult struct{ cpuNanos, synctest, instructions float64 }
-
-// simgo holds results of github.com/fschuetz04/simgo per message or wake-up: medians of
-// five runs in wall time, on a 2-core AMD EPYC with Go 1.26.8 on 2026-11-21. This module
-// does not require simgo. Its workloads were written separately from the same descriptions.
-var simgo = map[string]recordedResult{
-	"W1": {3660, 801, 15_000},
-	"W2": {9043, 2167, 25_000},
-	"W3": {4443, 1322, 9_000},
-}
-
-// ratio returns how much slower than Orrery the peer is. Times of different days are not
-// comparable, but their ratios to synctest are.
-func (f recordedResult) ratio(synctest float64) float64 { return f.cpuNanos / f.synctest * synctest }
-
 const legend = `
 Medians per message (W1, W2) or wake-up (W3), on one CPU (GOMAXPROCS=1). The ratio compares the CPU time with that of
 orrery in the same round: median, lowest and highest.
-`
-
-const simgoLegend = `simgo*: recorded on another day, not run here.
-`
-
-const simgoRatios = `Its ratio is its recorded ratio to synctest, multiplied by the ratio of synctest in this run.
 `
 
 // print writes the table of times.
@@ -48,20 +25,11 @@ func (r results) print(out io.Writer) error {
 		for _, p := range peers {
 			r.row(t, &l, p.name, ours)
 		}
-		if f, ok := simgo[l.name]; ok {
-			fmt.Fprintf(t, "\tsimgo*\t%.0f\t\t\t\t", f.cpuNanos)
-			if theirs := r["synctest/"+l.name]; len(theirs) > 0 {
-				ratio := f.ratio(medianOf(ratios(ours, theirs)))
-				fmt.Fprintf(t, "%.1f\t\t\t%.1f\t%s\t\n", ratio, l.targets["simgo"], verdict(ratio, l.targets["simgo"]))
-			} else {
-				fmt.Fprint(t, "\t\t\t\t\t\n")
-			}
-		}
 	}
 	if err := t.Flush(); err != nil {
 		return err
 	}
-	_, err := io.WriteString(out, legend+simgoLegend+simgoRatios)
+	_, err := io.WriteString(out, legend)
 	return err
 }
 
@@ -109,14 +77,11 @@ func printInstructions(out io.Writer, found map[string]float64) error {
 			fmt.Fprintf(t, "%s\t%s\t%.0f\t%.1f\t\n", title, p.name, n, n/ours)
 			title = ""
 		}
-		if f, ok := simgo[l.name]; ok {
-			fmt.Fprintf(t, "\tsimgo*\t%.0f\t%.1f\t\n", f.instructions, f.instructions/ours)
-		}
 	}
 	if err := t.Flush(); err != nil {
 		return err
 	}
-	_, err := io.WriteString(out, "\nPer message (W1, W2) or wake-up (W3).\n"+simgoLegend)
+	_, err := io.WriteString(out, "\nPer message (W1, W2) or wake-up (W3).\n")
 	return err
 }
 

@@ -37,7 +37,7 @@ var workloads = []workload{
 	{
 		name: "W1", what: "ping-pong between two processes, latency 1 ms",
 		per: time.Millisecond, n: 2_000_000,
-		targets: map[string]float64{"synctest": 5, "simgo": 20},
+		targets: map[string]float64{"synctest": 5},
 	},
 	{
 		name: "W1-handler", what: "W1 with inline handlers or callbacks instead of processes",
@@ -46,7 +46,7 @@ var workloads = []workload{
 	{
 		name: "W2", what: "1,000 actors; every 10 ms each sends a request to a random one, which replies; latency 1-5 ms",
 		per: period / (2 * actors), n: 2_000_000,
-		targets: map[string]float64{"synctest": 4, "simgo": 15},
+		targets: map[string]float64{"synctest": 4},
 	},
 	{
 		name: "W2-handler", what: "W2 with inline handlers or callbacks as receivers",
@@ -55,7 +55,7 @@ var workloads = []workload{
 	{
 		name: "W3", what: "10,000 processes that sleep for 1-100 ms in a loop",
 		per: (minSleep + maxSleep) / 2 / sleepers, n: 3_000_000,
-		targets: map[string]float64{"synctest": 1.5, "simgo": 4},
+		targets: map[string]float64{"synctest": 1.5},
 	},
 }
 
