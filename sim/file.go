@@ -18,6 +18,8 @@ type File struct {
 	inode *inode
 	name  string
 	epoch uint32
+
+	opener *Proc
 }
 
 // Open opens a file and creates it if it does not exist. Any text except "" is a valid
@@ -40,7 +42,7 @@ func (p *Proc) Open(name string) (*File, error) {
 		in = &inode{}
 		d.bind(name, in)
 	}
-	return &File{disk: d, inode: in, name: name, epoch: d.epoch}, nil
+	return &File{disk: d, inode: in, name: name, epoch: d.epoch, opener: p}, nil
 }
 
 // Exists reports whether the node's disk has a file with this name.
@@ -278,7 +280,7 @@ func (o *operation) sync(call string, in *inode) error {
 // operation starts an operation on the file. It fails if the file is stale or the process
 // belongs to a crashed incarnation.
 func (f *File) operation(p *Proc, verb string, bytes int64) (operation, error) {
-	if p.node != f.disk.node {
+	if p = f.user(p); p.node != nil && p.node != f.disk.node {
 		panic(fmt.Sprintf("sim: process %s uses file %q of another node, %s", p.name, f.name, f.disk.node.name))
 	}
 	if p.mustBeRunning().crashed() || f.epoch != f.disk.epoch {

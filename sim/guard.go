@@ -54,9 +54,6 @@ func (w *World) stopForeign() {
 // nothing can recover from that.
 const mostStack = 16 << 20
 
-// checkStackEvery is the number of events after which a process that never blocks is checked.
-const checkStackEvery = 1024
-
 // checkStack panics if the calling process recurses without end.
 func checkStack() {
 	if stackUsed() > mostStack {

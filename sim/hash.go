@@ -12,10 +12,16 @@ func (w *World) hashEvent(what, cause, arg uint64) uint64 {
 	x = bits.RotateLeft64(x, 32) ^ cause*0xd6e8feb86659fd93
 	x = bits.RotateLeft64(x, 32) ^ arg*0xa0761d6478bd642f
 	w.hash = mix(w.hash, x)
-	if w.number%checkStackEvery == 0 {
-		checkStack()
+	if w.number%checkpointEvery == 0 {
+		w.checkpoint()
 	}
 	return w.number
+}
+
+// checkpoint records the hash. It also finds the endless recursion of a process that never blocks.
+func (w *World) checkpoint() {
+	w.checkpoints = append(w.checkpoints, Checkpoint{w.number, w.hash})
+	checkStack()
 }
 
 // Hash returns the hash of all events so far: their times, kinds, nodes, causes and

@@ -31,6 +31,11 @@ func backoff(attempts int) time.Duration {
 	return min(retransmitAfter<<max(attempts-1, 0), longestTimeout)
 }
 
+// handshakeBackoff is backoff for a new connection.
+func handshakeBackoff(attempts int) time.Duration {
+	return min(handshakeAfter<<max(attempts-linearTimeouts, 0), longestTimeout)
+}
+
 // lose handles a message that does not arrive. A datagram is gone, everything else is sent again.
 func (w *World) lose(e *pending, why string) {
 	switch {
@@ -42,9 +47,16 @@ func (w *World) lose(e *pending, why string) {
 		return
 	}
 	attempts := int(e.flags >> attemptShift)
-	wait := backoff(attempts)
+	timeout := backoff
 	if e.dials() || e.connects() {
-		wait = min(handshakeAfter<<max(attempts-linearTimeouts, 0), longestTimeout)
+		timeout = handshakeBackoff
+	}
+	wait := timeout(attempts)
+	if w.config.StreamTimeout > 0 {
+		if left := w.streamTimeLeft(attempts, timeout); left <= wait {
+			w.fireAfter(max(left, 0), &brokenCall{*e}, 0)
+			return
+		}
 	}
 	e.kind = doResend
 	w.schedule(w.now+int64(wait), classNormal, e)
@@ -163,7 +175,11 @@ func (c *Conn) lose(w *World, e *pending, why string) {
 
 func (c *Conn) startTimer(w *World) {
 	if c.timer == 0 && len(c.lost) > 0 {
-		c.timer = w.fireAfter(backoff(c.attempts), c, retransmissionTimeout)
+		wait := backoff(c.attempts)
+		if w.config.StreamTimeout > 0 {
+			wait = min(wait, w.streamTimeLeft(c.attempts, backoff))
+		}
+		c.timer = w.fireAfter(wait, c, retransmissionTimeout)
 	}
 }
 
@@ -181,6 +197,10 @@ func (c *Conn) timeout(w *World) {
 	}
 	if c.attempts == mostAttempts {
 		c.breakWith(w, ErrBroken, "no acknowledgement for 15 minutes")
+		return
+	}
+	if w.config.StreamTimeout > 0 && w.streamTimeLeft(c.attempts+1, backoff) <= 0 {
+		c.breakWith(w, ErrBroken, noAcknowledgement)
 		return
 	}
 	c.attempts++

@@ -41,6 +41,12 @@ type Config struct {
 	// It must call a function in a goroutine outside of the bubble and wait for it.
 	// Package simtest sets it.
 	Outside func(f func())
+
+	// StreamTimeout ends a call or a stream with [ErrBroken] if nothing is acknowledged for this long, like
+	// TCP_USER_TIMEOUT. With 0 or more than 15 minutes, only the limits of Linux apply.
+	//
+	// Deprecated: Use the timeouts of [Call] and [Conn.RecvTimeout].
+	StreamTimeout time.Duration
 }
 
 // instantLimit is the default of Config.InstantLimit.
@@ -57,6 +63,9 @@ func (c *Config) fill() {
 	}
 	if c.InstantLimit < 0 || c.HangAfter < 0 {
 		panic("sim: Config.InstantLimit and HangAfter must not be negative")
+	}
+	if c.StreamTimeout < 0 {
+		panic("sim: Config.StreamTimeout must not be negative")
 	}
 	c.Cores = orDefault(c.Cores, 1)
 	c.InstantLimit = orDefault(c.InstantLimit, instantLimit)
@@ -123,6 +132,7 @@ type World struct {
 	inObserver   bool  // an observer runs now
 	observed     Event // the event that observers see, reused to avoid allocations
 	invariants   []invariant
+	checkpoints  []Checkpoint
 	digester     digester       // of message bodies
 	mutation     *mutationCheck // nil unless Config.Checking is set
 
