@@ -15,6 +15,9 @@ type Entry struct {
 	Instant bool   // it is over at once, such as restart
 	Example string // a complete fault
 
+	// Deprecated: Use Syntax, which has the same text.
+	Form string
+
 	// resolve finds the links that the action affects, or why it is impossible in this
 	// cluster. It may be nil.
 	resolve func(r *resolver, a *resolved) error
@@ -27,7 +30,7 @@ type Entry struct {
 }
 
 // Catalog lists all kinds of actions, grouped by what they affect.
-var Catalog = []Entry{
+var Catalog = withForms([]Entry{
 	// The network.
 	{
 		Name: "partition", Syntax: "partition <nodes> | <nodes>", Example: "at 5s for 5s: partition majority | minority",
@@ -310,7 +313,7 @@ var Catalog = []Entry{
 		Doc:   "Flips this many bits in the synced data of one random file.",
 		apply: flipBits,
 	},
-}
+})
 
 // lookup finds an entry by its name, or returns nil.
 func lookup(name string) *Entry {

@@ -16,6 +16,7 @@ import (
 // fault begins: an unknown name, a selection of more nodes than there are, a time in the past.
 // The error is an [Errors], with words instead of columns.
 func (f Fault) Check(c Cluster) error {
+	f = f.current()
 	if errs := f.checkForm(); errs != nil {
 		return errs
 	}

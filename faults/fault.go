@@ -12,6 +12,9 @@ import (
 type Fault struct {
 	When
 	Step Step
+
+	// Deprecated: Use Step. A value here overrides it, but [Parse] sets only Step.
+	What Step
 }
 
 // When is when a fault begins and ends, and how often it repeats. The zero value begins at the
@@ -45,13 +48,16 @@ func (c Condition) String() string {
 type Trigger struct {
 	Time      time.Duration
 	Condition Condition
+
+	// Deprecated: Use Condition. A value here overrides it.
+	That Condition
 }
 
 func (t Trigger) isZero() bool { return t == Trigger{} }
 
 // String renders "15s" or "no leader".
 func (t Trigger) String() string {
-	if !t.Condition.isZero() {
+	if t = t.current(); !t.Condition.isZero() {
 		return t.Condition.String()
 	}
 	return durationText(t.Time)
@@ -82,6 +88,9 @@ type Timed struct {
 	Step  Step
 	For   time.Duration // 0 has no end
 	Until Condition
+
+	// Deprecated: Use Step. A value here overrides it.
+	What Step
 }
 
 // Parallel is a list of steps that begin at the same instant.
@@ -99,7 +108,7 @@ type OneOf []Step
 type Schedule []Fault
 
 // String renders the fault as a line that [Parse] reads.
-func (f Fault) String() string { return f.When.String() + ": " + stepText(f.Step) }
+func (f Fault) String() string { return f.When.String() + ": " + stepText(f.current().Step) }
 
 // GoString renders the fault as a Go expression, for %#v. Property tests print their values in this
 // form, so you can paste them into a test.
@@ -162,6 +171,7 @@ func (a Action) String() string {
 
 // String renders "after 2s crash n1 for 3s until no leader".
 func (t Timed) String() string {
+	t = t.current()
 	s := operand(t.Step, false, false)
 	if !t.After.isZero() {
 		s = "after " + t.After.String() + " " + s
@@ -197,7 +207,7 @@ func join(steps []Step, word string, parallel bool) string {
 func operand(s Step, timed, parallel bool) string {
 	text := stepText(s)
 	switch s.(type) {
-	case Action:
+	case Action, Act:
 		return text
 	case Timed:
 		if timed {
@@ -233,7 +243,7 @@ func walk(s Step, visit func(Step)) {
 // Picks reports whether the fault has alternatives, of which the seed picks one.
 func (f Fault) Picks() bool {
 	found := false
-	walk(f.Step, func(s Step) {
+	walk(f.current().Step, func(s Step) {
 		_, ok := s.(OneOf)
 		found = found || ok
 	})

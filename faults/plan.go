@@ -111,6 +111,7 @@ func (p *Plan) Add(f Fault) error {
 // schedule schedules a fault. Its random draws depend on its beginning and its step, but not
 // on other faults, nor on its duration.
 func (p *Plan) schedule(f Fault) {
+	f = f.current()
 	key := (Fault{When: When{At: f.At, After: f.After}, Step: f.Step}).String()
 	p.equal[key]++
 	if n := p.equal[key]; n > 1 {

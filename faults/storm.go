@@ -25,6 +25,11 @@ type Storm struct {
 
 	MinFaults, MaxFaults     int           // the number of faults
 	MinDuration, MaxDuration time.Duration // how long each fault lasts
+
+	// Deprecated: Use MinFaults and MaxFaults. Values here override them.
+	Least, Most int
+	// Deprecated: Use MinDuration and MaxDuration. Values here override them.
+	Shortest, Longest time.Duration
 }
 
 // DefaultStorm has the default of every field except the budget.
@@ -41,6 +46,7 @@ func (e *StormError) Error() string { return e.Text }
 
 // String renders "1 to 12 faults of 200ms to 4s each, within down minority, loss 20%".
 func (s *Storm) String() string {
+	s = s.current()
 	return fmt.Sprintf("%d to %d faults of %s to %s each, within %v",
 		s.MinFaults, s.MaxFaults, durationText(s.MinDuration), durationText(s.MaxDuration), &s.Budget)
 }
@@ -51,6 +57,7 @@ const maxFaults = 1000
 // Check returns a [StormError] for each value that is impossible in the cluster. The
 // storm's faults end at the given time of the run.
 func (s *Storm) Check(c Cluster, end time.Duration) []error {
+	s = s.current()
 	var errs []error
 	fail := func(field, format string, args ...any) {
 		errs = append(errs, &StormError{field, fmt.Sprintf(format, args...)})
@@ -125,7 +132,7 @@ type drawnFault struct {
 
 func (s *Storm) drawer(c Cluster, end time.Duration) *drawer {
 	w := c.World()
-	d := &drawer{Storm: s, cluster: c, world: w, servers: c.Servers(), roles: s.Roles, rand: w.Rand("storm", ""), end: end}
+	d := &drawer{Storm: s.current(), cluster: c, world: w, servers: c.Servers(), roles: s.Roles, rand: w.Rand("storm", ""), end: end}
 	if d.roles == nil {
 		d.roles = c.Roles()
 	}
