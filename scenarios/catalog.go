@@ -34,6 +34,9 @@ func (c Catalog) System(name string) (*System, error) {
 			return s, nil
 		}
 	}
+	if s := c.replaced(name); s != nil {
+		return s, nil
+	}
 	return nil, unknown("system", name, c.Names())
 }
 

@@ -220,11 +220,14 @@ func (c *Contradictions) Err() error { return errors.Join(c.errs...) }
 
 // contradictions returns the errors of [System.Validate].
 func (s *System) contradictions(v Values, nodes int) []problem {
-	if s.Validate == nil {
-		return nil
+	var errs []error
+	for _, validate := range []func(Values, int) error{s.Validate, s.Sound} {
+		if validate != nil {
+			errs = append(errs, unjoin(validate(v, nodes))...)
+		}
 	}
 	var found []problem
-	for _, err := range unjoin(s.Validate(v, nodes)) {
+	for _, err := range errs {
 		field := "knobs"
 		if e := new(KnobError); errors.As(err, &e) {
 			field += "." + e.Knob

@@ -30,6 +30,9 @@ type Phase struct {
 	Unavailable time.Duration `json:"unavailable_ns"`
 
 	Tiers []Tier `json:"tiers,omitempty"` // for the operations of the phase, see [Report.Tiers]
+
+	// Deprecated: Use Operations, which is the same number.
+	Asked int `json:"asked"`
 }
 
 // Gap is the shortest time without answers that counts as unavailable.
@@ -65,6 +68,7 @@ func (a *availability) add(ops []checker.Operation, marks []mark) {
 		a.silent, a.silentPhase, a.busy = min(a.silent, call), min(a.silentPhase, call), max(a.busy, ret)
 		f := a.phase()
 		f.Operations++
+		f.Asked++
 		switch op.Outcome {
 		case checker.OutcomeOK:
 			f.OK++

@@ -55,6 +55,9 @@ type Report struct {
 	Stack    string        `json:"stack,omitempty"` // the Go stack of the code that crashed or hung
 	Command  string        `json:"reproduce"`
 
+	// Deprecated: Use Story. [Report.ShowAround] sets these lines, the events around the failure.
+	Around []string `json:"around,omitempty"`
+
 	status    sim.Status
 	storm     bool // the faults are random
 	history   checker.History

@@ -109,7 +109,7 @@ func NewRun(s *Scenario, o Options) (*Run, error) {
 		return nil, s.located(wrong)
 	}
 	r.drawStorm()
-	r.faults = slices.Concat(s.Faults, r.storm, o.Faults)
+	r.faults = withSteps(slices.Concat(s.Faults, r.storm, o.Faults))
 	for i, f := range r.faults[len(s.Faults):] {
 		for _, e := range r.faultErrors(f, r.Faults.Add(f)) {
 			err = errors.Join(err, fmt.Errorf("%s%s: %w", o.place(i-len(r.storm)), f, e))

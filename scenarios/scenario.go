@@ -132,7 +132,7 @@ func (s *Scenario) check() []problem {
 	fail := func(field, format string, args ...any) {
 		found = append(found, problem{field, fmt.Errorf(format, args...)})
 	}
-	if least := max(s.System.MinNodes, 1); s.Nodes < least || s.Nodes > 1000 {
+	if least := max(s.System.MinNodes, s.System.Least, 1); s.Nodes < least || s.Nodes > 1000 {
 		fail("nodes", "%d nodes, expected %d to 1000 for %s", s.Nodes, least, s.System.Name)
 	}
 	if s.Run <= 0 || s.Run > longest {

@@ -64,6 +64,15 @@ type System struct {
 	// Measure returns the system's own measures of a finished run, always with the same
 	// names in the same order. It can be nil.
 	Measure func(r *Run) []Measure
+
+	// Replaces has systems of earlier releases that this one has replaced. A catalog finds them by name, so that
+	// their scenario files still run, but does not list them.
+	Replaces Catalog
+
+	// Deprecated: Use MinNodes. The greater number counts.
+	Least int
+	// Deprecated: Use Validate. Both are called.
+	Sound func(v Values, nodes int) error
 }
 
 // Mutant is an injected bug in a system that a check must catch.
@@ -252,14 +261,24 @@ func (c *Cluster) ByField(name, value string) []string {
 }
 
 // DocText returns the text of the file doc.go without its comment marks. So the package
-// documentation of a system is also its help text.
-func DocText(files fs.FS) string {
-	docGo, err := fs.ReadFile(files, "doc.go")
-	if err != nil {
-		panic(fmt.Sprintf("scenarios: the files of the system lack its text: %v", err))
+// documentation of a system is also its help text. The source is an [fs.FS] with that file, or the file's
+// content as a string. DocText panics on anything else.
+func DocText[Source any](source Source) string {
+	var docGo string
+	switch source := any(source).(type) {
+	case string:
+		docGo = source
+	case fs.FS:
+		content, err := fs.ReadFile(source, "doc.go")
+		if err != nil {
+			panic(fmt.Sprintf("scenarios: the files of the system lack its text: %v", err))
+		}
+		docGo = string(content)
+	default:
+		panic(fmt.Sprintf("scenarios: DocText of a %T, expected an fs.FS or a string", source))
 	}
 	var b strings.Builder
-	for line := range strings.Lines(string(docGo)) {
+	for line := range strings.Lines(docGo) {
 		if text, ok := strings.CutPrefix(line, "//"); ok {
 			b.WriteString(strings.TrimPrefix(text, " "))
 		}

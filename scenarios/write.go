@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -197,8 +198,8 @@ func stormYAML(s *faults.Storm) *yaml.Node {
 	if s.Roles != nil {
 		m.add("roles", list(s.Roles))
 	}
-	m.text("faults", fmt.Sprintf("%d-%d", s.MinFaults, s.MaxFaults))
-	m.text("for", durationText(s.MinDuration)+"-"+durationText(s.MaxDuration))
+	m.text("faults", fmt.Sprintf("%d-%d", cmp.Or(s.Least, s.MinFaults), cmp.Or(s.Most, s.MaxFaults)))
+	m.text("for", durationText(cmp.Or(s.Shortest, s.MinDuration))+"-"+durationText(cmp.Or(s.Longest, s.MaxDuration)))
 	return m.node(0)
 }
 

@@ -64,7 +64,7 @@ func (s *search) earliestSeed() {
 // servers tries fewer servers, from the minimum up. Faults then target other servers.
 func (s *search) servers(try func(*scenarios.Scenario) bool) {
 	c := s.best.scenario
-	for n := max(c.System.MinNodes, 1); n < c.Nodes && !try(s.changed(func(c *scenarios.Scenario) {
+	for n := max(c.System.MinNodes, c.System.Least, 1); n < c.Nodes && !try(s.changed(func(c *scenarios.Scenario) {
 		c.Nodes = n
 		renumber(c.Faults, "n", n)
 	})); n++ {
