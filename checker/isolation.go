@@ -108,6 +108,7 @@ func (i Isolation) Check(h History, limits Limits) Result {
 		return res.empty()
 	}
 	res.Keys = len(t.keys)
+	t.countReads(&res)
 	t.connect()
 	limits = limits.withDefaults()
 	strict, steps := t.isStrictlySerializable(limits)

@@ -61,6 +61,7 @@ func (l Linearizable) Check(h History, limits Limits) Result {
 	if res.count(h); res.Operations == res.Open {
 		return res.empty()
 	}
+	newTally(l.Model.Name, 0).addAll(h.Ops).report(&res)
 	l.judge(&h, calls, limits, &res)
 	return res
 }

@@ -14,11 +14,15 @@ const (
 	Unknown  Verdict = iota // a limit was reached, or the history can't be judged
 	OK                      // the history satisfies the check
 	Violated                // the history certainly violates the check
+
+	// NotTested replaces OK in the report of a run if the check had no chance to fail. The checks
+	// of this package return OK for such a history, and no [Result.Chances].
+	NotTested
 )
 
-var verdictNames = []string{Unknown: "unknown", OK: "ok", Violated: "violated"}
+var verdictNames = []string{Unknown: "unknown", OK: "ok", Violated: "violated", NotTested: "not tested"}
 
-// String returns ok, violated or unknown.
+// String returns ok, violated, unknown or not tested.
 func (v Verdict) String() string {
 	if int(v) < len(verdictNames) {
 		return verdictNames[v]
@@ -26,7 +30,7 @@ func (v Verdict) String() string {
 	return fmt.Sprintf("Verdict(%d)", uint8(v))
 }
 
-// MarshalText writes the verdict as ok, violated or unknown.
+// MarshalText writes the verdict as String does.
 func (v Verdict) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // A Check decides whether a history keeps a promise. Checks have no state, so one check may judge
@@ -113,6 +117,12 @@ type Result struct {
 	Failed     int `json:"failed"`     // number of failed operations, which are ignored
 	Keys       int `json:"keys"`       // number of keys; each is judged on its own
 	Steps      int `json:"steps"`      // steps taken, the same on every machine: see Limits
+
+	// Chances is the number of answers that would have been wrong if a write had been lost or ignored.
+	// An OK without any says nothing about the system. Evidence describes them, such as "1,204 reads
+	// after 388 writes". It is empty if the check has not counted.
+	Chances  int    `json:"chances"`
+	Evidence string `json:"evidence,omitempty"`
 
 	// ViolatedKeys lists the violated keys. After the first violation, the other keys are searched
 	// with a low limit, so some may be missing. Violation explains the earliest violation.

@@ -93,11 +93,18 @@ func (c Session) Check(h History, limits Limits) Result {
 
 // judge checks each key and explains the earliest violation.
 func (c Session) judge(s *sessions, res *Result) {
-	if !s.observe(c.least) {
+	counting := func(s *sessions, read int) []floor {
+		floors := c.least(s, read)
+		if slices.ContainsFunc(floors, func(f floor) bool { return f.version != 0 }) {
+			res.Chances++
+		}
+		return floors
+	}
+	if !s.observe(counting) {
 		res.Reason = fmt.Sprintf("step limit %d reached for what the reads must have had", s.limit)
 		return
 	}
-	res.Verdict = OK
+	res.Verdict, res.Evidence = OK, amount(res.Chances, "read")+" that had to see a write"
 	var first *regression
 	for _, k := range s.keys {
 		s.spent = 0

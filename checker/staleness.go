@@ -129,6 +129,11 @@ func (b BoundedStaleness) Check(h History, _ Limits) Result {
 	}
 	res.count(h)
 	res.Steps, res.Verdict = res.Operations, OK
+	grace := int64(b.MaxAge)
+	if b.MaxBehind > 0 {
+		grace = 0
+	}
+	newTally(Register.Name, grace).addAll(h.Ops).report(&res)
 	b.judge(&h, ages, &res)
 	return res
 }

@@ -41,6 +41,7 @@ type Stream struct {
 	strange      []Operation // operations that the model does not have
 	transactions bool        // there was a transaction
 
+	tally   *tally
 	result  Result
 	ended   bool // the result is final
 	untimed bool // see History.Untimed
@@ -57,7 +58,7 @@ func (l Linearizable) Stream(limits Limits) *Stream {
 	if l.Model.compile == nil {
 		panic("checker: Linearizable without a Model: take one from Models or ModelNamed")
 	}
-	s := &Stream{check: l, limits: limits.withDefaults(), batch: 4096, now: beforeAll,
+	s := &Stream{check: l, limits: limits.withDefaults(), batch: 4096, now: beforeAll, tally: newTally(l.Model.Name, 0),
 		keys: make(map[string]*streamKey), clients: make(map[string]int64),
 		result: Result{Check: l.Name(), Model: l.Model.Name, Claim: l.Doc()}}
 	if s.result.Reason = l.Model.checkInitial(); s.result.Reason != "" {
@@ -147,6 +148,9 @@ func (s *Stream) settle() {
 	if s.rejects() {
 		return
 	}
+	if s.result.Operations > s.result.Open {
+		s.tally.report(&s.result)
+	}
 	for client, last := range s.clients { // order-free: each is independent
 		if last <= s.now {
 			delete(s.clients, client)
@@ -179,6 +183,7 @@ func (s *Stream) distribute(c *call) {
 		s.clients[c.op.Client] = c.ret
 	}
 	s.transactions = s.transactions || isTransaction(c.op.Input)
+	s.tally.add(c.op)
 	k := s.keys[c.op.Key]
 	if k == nil {
 		k = &streamKey{name: c.op.Key, recent: period{pasts: []past{{model: s.check.Model}}, since: beforeAll}}

@@ -129,8 +129,9 @@ type World struct {
 
 	heldMessages []*heldMessage // messages held by HoldMessage
 	observers    []*Observer
-	inObserver   bool  // an observer runs now
-	observed     Event // the event that observers see, reused to avoid allocations
+	inObserver   bool           // an observer runs now
+	observed     Event          // the event that observers see, reused to avoid allocations
+	chances      map[string]int // by check
 	invariants   []invariant
 	checkpoints  []Checkpoint
 	digester     digester       // of message bodies
