@@ -29,35 +29,32 @@ type Field struct{ Key, Value *yaml.Node }
 // describe reads the fields that describe a system, before all others, because these depend on the
 // system. It returns the names of the fields.
 func (r *reader) describe(n *yaml.Node, s *Scenario) (names []string) {
-	_, all := r.find("")
-	for _, name := range all {
-		base, _ := r.find(name)
-		given := map[string]*yaml.Node{}
-		for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
-			if key := n.Content[i]; contains(base.Fields, key.Value) && given[key.Value] == nil {
-				s.Described = append(s.Described, Field{key, n.Content[i+1]})
-				given[key.Value] = n.Content[i+1]
-			}
-		}
-		if len(given) == 0 {
-			continue
-		}
-		var d Description
-		if base.DescribeFile != nil {
-			d = base.DescribeFile(r.file, given)
-		} else {
-			d = base.Describe(given)
-		}
-		for _, f := range d.Errors {
-			r.fail(f.Node, "%s", f.Text)
-		}
-		for _, f := range d.Warnings {
-			s.Warnings = append(s.Warnings, fmt.Sprintf("%s:%d:%d: %s", r.file, f.Node.Line, f.Node.Column, f.Text))
-		}
-		if len(d.Errors) == 0 {
-			s.System, s.Workload = d.System, d.Workload
-		}
-		return base.Fields
+	base := r.describer(n)
+	if base == nil {
+		return nil
 	}
-	return nil
+	s.describedBy = base.Fields
+	given := map[string]*yaml.Node{}
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		if key := n.Content[i]; contains(base.Fields, key.Value) && given[key.Value] == nil {
+			s.Described = append(s.Described, Field{key, n.Content[i+1]})
+			given[key.Value] = n.Content[i+1]
+		}
+	}
+	var d Description
+	if base.DescribeFile != nil {
+		d = base.DescribeFile(r.file, given)
+	} else {
+		d = base.Describe(given)
+	}
+	for _, f := range d.Errors {
+		r.fail(f.Node, "%s", f.Text)
+	}
+	for _, f := range d.Warnings {
+		s.Warnings = append(s.Warnings, fmt.Sprintf("%s:%d:%d: %s", r.file, f.Node.Line, f.Node.Column, f.Text))
+	}
+	if len(d.Errors) == 0 {
+		s.System, s.Workload = d.System, d.Workload
+	}
+	return base.Fields
 }

@@ -174,6 +174,7 @@ func (r *Run) Judge(out sim.Outcome) *Report {
 	if !hung {
 		r.count(rep)
 	}
+	r.identify(rep)
 	return rep
 }
 

@@ -85,6 +85,7 @@ type Run struct {
 	storm    faults.Schedule // drawn from the seed
 	faults   faults.Schedule // the scenario's, the storm's and those of the options
 	served   []Served
+	identity runIdentity // once it has been judged
 }
 
 // NewRun prepares a run. The caller must close it.

@@ -8,12 +8,12 @@ import (
 )
 
 // Saved returns a scenario that contains the options of the run, including the seed. Running
-// it repeats this run.
+// it repeats this run. If the run has been judged, the scenario also has its hash, see [Replay].
 func (r *Run) Saved() *Scenario {
 	s := *r.Scenario
 	o := r.Options
 	s.Seed, s.Mutant, s.File = new(o.Seed), o.mutant(r.Scenario), ""
-	s.Version = record.Version()
+	s.Version, s.identity = record.Version(), r.identity
 	s.Knobs = o.settings(r.Scenario)
 	own := mutantKnobs(s.System, s.Mutant)
 	maps.DeleteFunc(s.Knobs, func(name, value string) bool { return own[name] == value })

@@ -51,7 +51,9 @@ type Scenario struct {
 	Described []Field  // the part of the file that describes the system, see [System.Describe]
 	Warnings  []string // about that part, with their places
 
-	driven *Driven // nil unless the run drives itself
+	identity    runIdentity // of a saved run
+	describedBy []string    // the [System.Fields] of a described system
+	driven      *Driven     // nil unless the run drives itself
 }
 
 // Label is a label of nodes, by which faults can select them. Every server also has the label app,

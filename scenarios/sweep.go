@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/orrery-sim/orrery/internal/crash"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -128,7 +129,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	}
 	workers := Parallel(s.Workers, s.To-s.From)
 	errs := make([]error, workers)
-	var all sync.WaitGroup
+	all := crash.Group{Cancel: cancel}
 	for i := range workers {
 		all.Go(func() { errs[i] = q.work(ctx, start) })
 	}
@@ -187,22 +188,25 @@ func (q *queue) work(ctx context.Context, start func() (Worker, error)) error {
 		if !ok {
 			return nil
 		}
-		q.lock.Lock()
-		if ctx.Err() != nil { // another worker has ended the sweep
-			q.lock.Unlock()
-			return nil
-		}
-		q.sum.add(r)
-		if q.Found != nil {
-			q.Found(r)
-		}
-		if q.Progress != nil {
-			q.Progress(q.sum)
-		}
-		if q.Stop > 0 && q.sum.Failed >= q.Stop {
-			q.cancel()
-		}
-		q.lock.Unlock()
+		q.collect(ctx, r)
+	}
+}
+
+func (q *queue) collect(ctx context.Context, r Seed) {
+	q.lock.Lock()
+	defer q.lock.Unlock()
+	if ctx.Err() != nil { // another worker has ended the sweep
+		return
+	}
+	q.sum.add(r)
+	if q.Found != nil {
+		q.Found(r)
+	}
+	if q.Progress != nil {
+		q.Progress(q.sum)
+	}
+	if q.Stop > 0 && q.sum.Failed >= q.Stop {
+		q.cancel()
 	}
 }
 

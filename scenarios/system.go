@@ -37,6 +37,10 @@ type System struct {
 	// folder. The result is nil if it knows none of them. It can be nil.
 	Import func(paths ...string) ([]byte, error)
 
+	// Code is a digest of code under test that is not part of this executable, such as a compiled program, or "".
+	// Results with different digests are never counted together.
+	Code string
+
 	Knobs []Knob
 	// Validate finds knobs that contradict each other or the number of servers, see
 	// [Contradictions]. It can be nil. Ranges are checked before.

@@ -78,6 +78,7 @@ func (s *Scenario) YAML() []byte {
 	if s.Version != "" {
 		m.text("orrery", s.Version)
 	}
+	s.writeIdentity(&m)
 	var b strings.Builder
 	e := yaml.NewEncoder(&b)
 	const indent = 2

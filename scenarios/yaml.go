@@ -35,6 +35,9 @@ func Parse(file string, text []byte, find func(name string) (*System, []string))
 	} else if err != nil {
 		return nil, syntaxError(file, err)
 	}
+	if err := r.checkFormat(document.Content[0]); err != nil {
+		return nil, err
+	}
 	s := r.scenario(document.Content[0])
 	if err := d.Decode(&more); err == nil {
 		r.fail(&more, "a second document, expected one scenario per file")
@@ -245,6 +248,8 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 		"mutant":   note("mutant", func(v *yaml.Node) { r.text(v, &s.Mutant) }),
 		"check":    note("check", func(v *yaml.Node) { r.text(v, &s.Check) }),
 		"orrery":   note("orrery", func(v *yaml.Node) { r.text(v, &s.Version) }),
+		"identity": note("identity", func(v *yaml.Node) { r.identity(v, &s.identity) }),
+		"format":   note("format", func(*yaml.Node) {}),
 
 		"objectives": note("objectives", func(v *yaml.Node) { r.objectives(v, s) }),
 		"lesson":     note("lesson", func(*yaml.Node) {}),

@@ -21,6 +21,8 @@ import (
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/format"
 )
 
 // Files returns a scenario file for the application that some files describe. A path can be a folder. The
@@ -263,6 +265,7 @@ func (d *draft) write() []byte {
 	d.resolve()
 	b := &bytes.Buffer{}
 	fmt.Fprintf(b, "# Drafted from %s. Comments say what is a guess.\nscenario: %s\n", strings.Join(d.sources, ", "), cmp.Or(d.title, "app"))
+	fmt.Fprintf(b, "format: %d\n", format.Scenario.Number)
 	fmt.Fprintf(b, "shows: The services of %s, a crash, and how they recover. Load and CPU times are guesses.\nusers:\n", strings.Join(d.sources, ", "))
 	victim := d.writeUsers(b)
 	slow := time.Duration(0)

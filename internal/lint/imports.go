@@ -15,7 +15,8 @@ var importRules = []rule{
 }
 
 // core are the packages that all layers above the scenarios may import.
-const core = "sim sim/record checker/... faults/... scenarios/... internal/locate internal/suggest"
+const core = "sim sim/record checker/... faults/... scenarios/... internal/locate internal/suggest " +
+	"internal/budget internal/crash internal/format internal/identity"
 
 // layers lists the packages of the project that each package may import. The first row that matches
 // a package applies, and every package needs one. Tests may import anything, except that tests of
@@ -36,9 +37,11 @@ var layers = []struct{ pkg, may, why string }{
 	{"cmd", core + " internal/examples internal/sweep internal/vet internal/museum internal/class internal/chart nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
-	{"internal/wasm", "sim nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
+	{"internal/wasm", "sim internal/identity nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
 	{"internal/importer internal/museum internal/class internal/chart", core, "this machinery must not depend on a system or a view"},
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
+	{"internal/crash internal/format", "", "every layer above the kernel uses them"},
+	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
 	{"docs/...", "", "these are programs that know nothing of the simulation"},
 	{"internal/lint", "internal/vet", "the house rules must not depend on the code that they check"},
 	{"internal/vet internal/golden internal/suggest internal/steady", "", "these packages must not depend on the code that they check"},

@@ -17,6 +17,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/sys"
 
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -26,6 +27,8 @@ const memoryLimit = 256 << 20 >> 16
 
 // Program is a compiled program. Any number of nodes and worlds can run it, also in parallel.
 type Program struct {
+	Digest string // of the file
+
 	runtime wazero.Runtime
 	code    wazero.CompiledModule
 	isGo    bool // it never waits in a read, because its runtime polls
@@ -33,7 +36,7 @@ type Program struct {
 
 // Load translates a WebAssembly file for WASI preview 1 into machine code.
 func Load(wasm []byte) (*Program, error) {
-	isGo := bytes.Contains(wasm, []byte(mark))
+	isGo, digest := bytes.Contains(wasm, []byte(mark)), identity.AddProgram(wasm)
 	wasm, err := prepare(wasm, isGo)
 	if err != nil {
 		return nil, err
@@ -46,7 +49,7 @@ func Load(wasm []byte) (*Program, error) {
 		}
 	}
 	ctx := context.Background()
-	prog := &Program{runtime: wazero.NewRuntimeWithConfig(ctx, config), isGo: isGo}
+	prog := &Program{Digest: digest, runtime: wazero.NewRuntimeWithConfig(ctx, config), isGo: isGo}
 	if prog.code, err = prog.runtime.CompileModule(ctx, wasm); err != nil {
 		return nil, fmt.Errorf("WebAssembly: %w", err)
 	}

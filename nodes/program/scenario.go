@@ -89,6 +89,8 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 		r.fail(fields["program"], "%v", err)
 	} else if fields["http"] != nil && !r.code.HasNetwork() {
 		r.fail(fields["http"], "%s has no server: expected a Go package that uses package net. Other programs can have the field maelstrom", program)
+	} else {
+		s.Code = r.code.Digest
 	}
 }
 

@@ -4,9 +4,11 @@
 //
 // It first runs the saved failures in testdata/fail, which orrery shrink writes. If the failure
 // came from a mutant, the file contains "expect: violated" and a check, which must still catch the
-// mutant. If it was a bug of the system, the run must now end ok.
+// mutant. If it was a bug of the system, the run must now end ok. If the saved seed does not fail, other seeds
+// are tried: see [scenarios.Replay].
 //
 // Each scenario runs with one seed, or three with ORRERY_TESTS=all. The flag -systest.seeds=200 runs 200.
+// The flag -systest.within=60s adds as many seeds as fit into that time, which the scenarios of a system share.
 // Each mutant runs with more and more seeds, up to its own maximum, until its check catches it.
 package systest
 
@@ -49,6 +51,9 @@ func Check(t *testing.T, s *scenarios.System) {
 	}
 	for _, e := range Saved(scenarios.Catalog{s}, savedIn) {
 		t.Run(e.Name, func(t *testing.T) { report(t, e.Run()) })
+	}
+	if *within != 0 {
+		t.Run("within", func(t *testing.T) { report(t, sweepWithin(t.Context(), s, *within, t.Logf)) })
 	}
 	for _, e := range Exams(s, Seeds()) {
 		if underRace && strings.HasPrefix(e.Name, "mutant/") {
@@ -134,10 +139,14 @@ func saved(systems scenarios.Catalog, file string) error {
 	if err != nil {
 		return err
 	}
-	report, err := execute(sc, scenarios.Options{Seed: sc.DefaultSeed()})
-	switch {
-	case err != nil:
+	report, err := scenarios.Replay(context.Background(), sc, scenarios.Options{})
+	if err != nil {
 		return err
+	}
+	for _, note := range report.Notes {
+		fmt.Printf("%s: %s\n", file, note)
+	}
+	switch {
 	case report.AsExpected():
 		return nil
 	case sc.Expect == sim.OK:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/orrery-sim/orrery/internal/crash"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -25,7 +26,9 @@ type queue struct {
 
 // run runs all workers until ctx ends or nothing is left.
 func (q *queue) run(ctx context.Context) {
-	var all sync.WaitGroup
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	all := crash.Group{Cancel: cancel}
 	for range scenarios.Parallel(q.Workers, q.Runs()-1) {
 		all.Go(func() { q.work(ctx) })
 	}

@@ -24,6 +24,7 @@ type search struct {
 // found is a run that fails.
 type found struct {
 	scenario *scenarios.Scenario // complete, with its seed
+	saved    *scenarios.Scenario // the same, with the hash of its run
 	size     Size
 	log      []faults.LogEntry
 	reason   string
@@ -123,7 +124,9 @@ func (s *search) trySeeds(c *scenarios.Scenario) bool {
 func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.Report) {
 	log := slices.Clone(run.Faults.Log())
 	s.seen[string(c.YAML())] = true
-	s.best = found{scenario: c, log: log, reason: r.Reason, status: r.Outcome(), failedAt: failedAt(r, s.target)}
+	s.best = found{
+		scenario: c, saved: run.Saved(), log: log, reason: r.Reason, status: r.Outcome(), failedAt: failedAt(r, s.target),
+	}
 	s.best.size = Size{
 		Faults: len(c.Faults), Acts: acts(log), Nodes: c.Nodes, Clients: c.Workload.Clients, Keys: c.Workload.Keys,
 		Ops: len(run.Workload.Ops()), Time: r.At, Events: r.Events,

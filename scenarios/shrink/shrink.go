@@ -127,7 +127,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	}
 	s.shrink()
 	r := &Result{
-		Scenario: s.best.scenario, Check: s.target, Reason: s.best.reason,
+		Scenario: s.best.saved, Check: s.target, Reason: s.best.reason,
 		Before: before, After: s.best.size, Runs: s.runs, Whole: !s.exhausted(),
 	}
 	r.name(c.Scenario, c.Options, s.best.status)

@@ -69,7 +69,7 @@ func Save(script Script, dir, name string) (Saved, error) {
 	if from.Catalog == "" {
 		return Saved{Scenario: saved.Scenario, Outcome: report.Status}, writeNew(saved.Scenario, s.YAML())
 	}
-	text, err := testText(from, name, s, report)
+	text, err := testText(from, name, s)
 	if err != nil {
 		return saved, err
 	}
@@ -91,8 +91,8 @@ func outcome(script Script, name string) (*scenarios.Scenario, *scenarios.Report
 		return nil, nil, err
 	}
 	defer run.Close()
-	s := run.Saved()
 	report := run.Execute(nil)
+	s := run.Saved()
 	s.Name, s.Expect, s.Check = name, report.Outcome(), ""
 	if s.Expect == sim.Violated || s.Expect == sim.Stuck {
 		i := slices.IndexFunc(report.Checks, func(r scenarios.Result) bool { return r.Verdict == checker.Violated })
@@ -159,12 +159,11 @@ import (
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, err := scenarios.NewRun(scenario, scenarios.Options{Seed: scenario.DefaultSeed()})
+	// A change of code can move events. If that hides a saved failure, Replay tries other seeds.
+	report, err := scenarios.Replay(t.Context(), scenario, scenarios.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer run.Close()
-	report := run.Execute(nil)
 	var text strings.Builder
 	if !report.AsExpected() {
 		if err := report.WriteText(&text); err != nil {
@@ -172,17 +171,14 @@ import (
 		}
 		t.Fatal(text.String())
 	}
-	// The hash identifies the run. It changes with the system or the simulator. If the outcome
-	// above is still right then, update the hash.
-	const hash = "{{.Hash}}"
-	if report.Hash != hash {
-		t.Errorf("hash %s, expected %s: the run differs from the one that was saved", report.Hash, hash)
+	for _, note := range report.Notes {
+		t.Log(note)
 	}
 }
 `))
 
 // testText is the Go test of a session.
-func testText(from source, name string, s *scenarios.Scenario, r *scenarios.Report) ([]byte, error) {
+func testText(from source, name string, s *scenarios.Scenario) ([]byte, error) {
 	var acts []string
 	for _, f := range s.Faults {
 		acts = append(acts, f.String())
@@ -190,7 +186,7 @@ func testText(from source, name string, s *scenarios.Scenario, r *scenarios.Repo
 	var b bytes.Buffer
 	err := testTemplate.Execute(&b, map[string]any{
 		"Package": from.Package, "Import": from.Import, "Catalog": from.Catalog,
-		"Name": name, "Test": testName(name), "System": s.System.Name, "Seed": s.DefaultSeed(), "Acts": acts, "Hash": r.Hash,
+		"Name": name, "Test": testName(name), "System": s.System.Name, "Seed": s.DefaultSeed(), "Acts": acts,
 	})
 	if err != nil {
 		return nil, err

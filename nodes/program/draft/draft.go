@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/format"
 )
 
 // Scenario drafts the scenario file of a program: a folder with package main, or a WebAssembly file. The result is
@@ -77,6 +79,7 @@ func begin(path string) *lines {
 	}
 	l := &lines{}
 	l.add("scenario: "+name, "")
+	l.add(fmt.Sprintf("format: %d", format.Scenario.Number), "")
 	l.add("program: "+path, "")
 	return l
 }

@@ -1,0 +1,108 @@
+package scenarios
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// The search for a saved failure tries leastSeeds. Short runs get more, up to mostSeeds or mostEvents.
+const (
+	leastSeeds  = 300
+	mostSeeds   = 3000
+	mostEvents  = 3_000_000
+	seedsAtOnce = 10
+)
+
+// Replay runs a saved run, and returns the report that decides whether it still ends as expected. It ignores the
+// seed of the options.
+//
+// Any change of code can move events, so that the saved seed misses a bug that is still there. If a saved failure
+// does not show, Replay therefore tries at least 300 seeds, on all cores. It returns the report of the lowest seed
+// that fails, or else that of the saved seed. The notes of the report say what happened. There is no search if
+// the options change the run. If ctx ends first, Replay returns its error.
+func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
+	o.Context = ctx
+	sweep := Sweep{Scenario: s, Options: o}
+	saved, err := sweep.execute(s.DefaultSeed(), func() bool { return ctx.Err() != nil })
+	switch {
+	case err != nil:
+		return nil, err
+	case saved == nil:
+		return nil, ctx.Err()
+	case !s.isSavedFailure() || o.changesRun() || s.showsFailure(saved):
+		return saved, nil
+	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
+		return saved, nil
+	}
+	found, note, err := sweep.searchFailure(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if found == nil {
+		found = saved
+	}
+	found.Notes = append(found.Notes, fmt.Sprintf("the saved run no longer repeats: seed %d now ends %s. %s",
+		saved.Seed, saved.Status, note))
+	return found, nil
+}
+
+// searchFailure returns the report of the lowest seed that shows the saved failure, or nil, and a sentence about it.
+func (s Sweep) searchFailure(ctx context.Context) (found *Report, note string, err error) {
+	var events, unknown uint64
+	s.Each = func(r *Report) {
+		events += r.Events
+		if r.Outcome() == sim.Unknown {
+			unknown++
+		}
+		if s.Scenario.showsFailure(r) && (found == nil || r.Seed < found.Seed) {
+			found = r
+		}
+	}
+	cheap := s.Scenario.System.Code == "" // the events of a program do not measure its work
+	for s.To < leastSeeds || cheap && s.To < mostSeeds && events < mostEvents {
+		s.From, s.To = s.To+1, s.To+seedsAtOnce
+		if _, err := s.Run(ctx); err != nil {
+			return nil, "", err
+		}
+		if err := ctx.Err(); err != nil {
+			return nil, "", err
+		}
+		if found != nil {
+			return found, fmt.Sprintf("Seed %d fails instead", found.Seed), nil
+		}
+	}
+	note = fmt.Sprintf("Seeds 1 to %d do not show the failure either", s.To)
+	if unknown > 0 {
+		note += fmt.Sprintf(", but %d of them ended unknown", unknown)
+	}
+	return nil, note, nil
+}
+
+// isSavedFailure reports whether the scenario stands for a run that failed. A file that expects ok and has no
+// identity shows this only by its check, its description or its folder.
+func (s *Scenario) isSavedFailure() bool {
+	if s.Seed == nil {
+		return false
+	}
+	return s.Check != "" || isFailure(s.identity.outcome) || s.Version != "" && isFailure(s.Expect) ||
+		strings.HasPrefix(s.Shows, "Shrunk from ") || strings.HasSuffix(filepath.ToSlash(filepath.Dir(s.File)), "testdata/fail")
+}
+
+// showsFailure reports whether a run has the failure that the scenario expects, or any if it expects none.
+func (s *Scenario) showsFailure(r *Report) bool {
+	if s.Expect != sim.OK {
+		return r.AsExpected()
+	}
+	return isFailure(r.Outcome())
+}
+
+func isFailure(s sim.Status) bool { return s != sim.OK && s != sim.Unknown }
+
+// changesRun reports whether the options make another run of the same seed.
+func (o *Options) changesRun() bool {
+	return len(o.Knobs)+len(o.Labels)+len(o.Faults) > 0 || o.Mutant != "" || o.Until != 0 || o.For != 0
+}
