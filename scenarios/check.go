@@ -29,6 +29,20 @@ type Check struct {
 	// Reports show it even if the scenario leaves out the check. A history cannot show it, because the
 	// next write hides a loss. It can be nil.
 	Lost func(r *Run) (writes int, known bool)
+
+	// Chance describes one chance of the check to fail, with a noun in the singular: "reply", or
+	// "restart after a vote". The system counts each with [sim.Proc.Chance]. A check that had none is
+	// not tested. Instead, Judge can count: see [Result.Counted] and [FromHistory]. A check that counts in
+	// no way is taken at its word.
+	Chance string
+	// Count returns the number of chances after the run, instead of [sim.Proc.Chance]. It can be nil.
+	Count func(r *Run) int
+	// Applies reports whether the system, as it is set up, has the feature that the check is about. If not,
+	// reports leave out the untested check, unless the scenario chooses its checks. Nil means always.
+	Applies func(r *Run) bool
+	// Liveness means that the claim is about running, recovery or speed, and not about right answers or data.
+	// All others are safety checks. A run is unknown if it has safety checks and tested none.
+	Liveness bool
 }
 
 // Result is the verdict of one check on one run.
@@ -39,7 +53,12 @@ type Result struct {
 	Reason  string          `json:"reason,omitempty"`  // in one line, unless the verdict is ok
 	Explain string          `json:"explain,omitempty"` // the details, in several lines
 
-	// The evidence. It is empty if the run as a whole breaks the claim.
+	// Chances is how often the check could have failed, or nil if it does not count. Evidence says it in
+	// words, such as "1,204 reads after 388 writes".
+	Chances  *int   `json:"chances,omitempty"`
+	Evidence string `json:"evidence,omitempty"`
+
+	// The place of a violation. It is empty if the run as a whole breaks the claim.
 	Event      uint64              `json:"event,omitempty"`      // at which the claim broke
 	Nodes      []string            `json:"nodes,omitempty"`      // as the reason names them, then the one that was active
 	Operations []checker.Operation `json:"operations,omitempty"` // of clients, the offending one first
@@ -47,6 +66,7 @@ type Result struct {
 
 	History  *checker.Result `json:"-"` // from a check of the history
 	mentions []any           // the values in the reason
+	unlisted bool            // the check does not apply
 	skipped  bool            // it needs a complete run, and Options.Until ended the run early
 }
 
@@ -75,6 +95,9 @@ func linearizability(r *Run) checker.Linearizable {
 // FromHistory converts the result of a check of the client history.
 func FromHistory(found checker.Result) Result {
 	res := Result{Verdict: found.Verdict, Reason: found.Reason, History: &found}
+	if found.Evidence != "" {
+		res.Chances, res.Evidence = &found.Chances, found.Evidence
+	}
 	const width = 100
 	if v := found.Violation; v != nil {
 		res.Reason, res.Explain, res.Event = v.Why, v.Explain(width), v.Op.ReturnEvent

@@ -26,7 +26,8 @@ type follower struct {
 	digest   uint64          // of earlier operations
 	forgets  bool            // the workload forgets operations that are in digest
 	most     int             // number of operations that the workload may have
-	tested   bool            // some of them could have been wrong, see [Run.untested]
+
+	readAcross bool // of the forgotten operations, see [Run.readAcrossCrash]
 }
 
 // follow prepares the check of a long run.
@@ -101,7 +102,7 @@ func (f *follower) condense(r *Run) {
 	f.digested = f.added
 	r.clients.add(ops, r.marks())
 	if f.forgets {
-		f.tested = f.tested || r.idle(ops) == ""
+		f.readAcross = f.readAcross || len(r.crashes()) > 0 && r.readAcrossCrash(ops)
 		r.Workload.Forget(f.added)
 		f.added, f.digested = 0, 0
 	}

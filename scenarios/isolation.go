@@ -29,9 +29,10 @@ func JudgeKeys(r *Run) Result {
 			parts[key] = append(parts[key], part)
 		}
 	}
-	result := Result{Verdict: checker.OK}
+	result, reads := Result{Verdict: checker.OK}, 0
 	for _, key := range slices.Sorted(maps.Keys(answered)) {
 		found := checker.Isolation{Level: checker.StrictSerializable}.Check(checker.History{Ops: parts[key]}, checker.Limits{})
+		reads += found.Chances
 		switch found.Verdict {
 		case checker.Violated:
 			return FromHistory(found)
@@ -39,7 +40,7 @@ func JudgeKeys(r *Run) Result {
 			result = FromHistory(found)
 		}
 	}
-	return result
+	return result.Counted(reads, "read of a written key")
 }
 
 func stepsByKey(transaction checker.Value) map[string][]workload.Step {

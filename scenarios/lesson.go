@@ -79,7 +79,7 @@ func (r *Report) numbers() *numbers {
 	n.measures = append(n.measures, outage)
 	for _, c := range r.Checks {
 		switch c.Verdict {
-		case checker.OK:
+		case checker.OK, checker.NotTested:
 			n.measures = append(n.measures, Measure{Name: c.Check, Value: verdictHolds})
 		case checker.Violated:
 			n.measures = append(n.measures, Measure{Name: c.Check, Value: verdictFails})

@@ -145,7 +145,8 @@ func (o *Objective) text(value float64) string {
 var objectives = Check{
 	Name:  "objectives",
 	Claim: "latency, failure rate and throughput meet the scenario's objectives",
-	AtEnd: true, AllOperations: true,
+	AtEnd: true, AllOperations: true, Liveness: true,
+	Chance: "operation", Count: func(r *Run) int { return len(r.Workload.Ops()) },
 	Judge: func(r *Run) Result {
 		parts := divide(r.marks(), r.Scenario.Run+r.Scenario.Settle)
 		return parts.judge(r.Scenario.Objectives, r.Workload.Ops())

@@ -101,8 +101,11 @@ func (r *Run) explains(effects []effect, at time.Duration) bool {
 
 // progress is liveness.
 var progress = Check{
-	Name:  "progress",
-	Claim: "clients get answers, unless faults prevent it",
+	Name:     "progress",
+	Claim:    "clients get answers, unless faults prevent it",
+	Liveness: true,
+	Chance:   "operation in the settle time",
+	Count:    func(r *Run) int { return len(r.Workload.Ops()) - calledBefore(r.Workload.Ops(), r.Scenario.Run) },
 	Judge: func(r *Run) Result {
 		now := min(r.World.Now(), r.Scenario.Run+r.Scenario.Settle)
 		r.finishClients()

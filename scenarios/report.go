@@ -58,6 +58,11 @@ type Report struct {
 	// Deprecated: Use Story. [Report.ShowAround] sets these lines, the events around the failure.
 	Around []string `json:"around,omitempty"`
 
+	// NotTested means that the outcome is unknown only because the checks had no chance to fail.
+	NotTested bool `json:"not_tested,omitempty"`
+
+	results   []Result // of all checks, also of those that do not apply
+	doubt     string   // why a run that is ok does not count for a proof
 	status    sim.Status
 	storm     bool // the faults are random
 	history   checker.History
@@ -186,7 +191,7 @@ func (r *Run) describe(out sim.Outcome, results []Result) *Report {
 		Scenario: s.FullName(), Shows: s.Shows, System: s.System.Name, Nodes: r.Cluster.servers,
 		Seed: r.Options.Seed, Mutant: r.Cluster.mutant, Workload: s.Workload.Summary(), Notes: append(s.versionNote(), r.Options.Notes...), Warnings: s.Warnings,
 		Status: st.String(), Expected: s.Expect.String(), At: out.At, Events: out.Event,
-		Checks: results, status: st, storm: s.isStorm(), Stack: out.Stack, Command: r.command(),
+		Checks: listed(results), results: results, status: st, storm: s.isStorm(), Stack: out.Stack, Command: r.command(),
 	}
 	rep.history.Meta = map[string]string{"scenario": rep.Scenario, "seed": fmt.Sprint(rep.Seed)}
 	for i := range s.System.Knobs {
@@ -237,7 +242,7 @@ func (r *Run) count(rep *Report) {
 	for _, n := range w.Nodes() {
 		rep.Syncs += n.Usage(sim.DiskSync).Count
 	}
-	rep.Untested = r.untested(rep)
+	r.earn(rep)
 	if r.ledger == nil {
 		return
 	}
@@ -277,7 +282,10 @@ func (r *Report) hash(earlier uint64, ops []checker.Operation) string {
 		ops      []checker.Operation
 		verdicts []verdict
 	}{events: r.eventHash ^ earlier, ops: ops}
-	for _, c := range r.Checks {
+	for _, c := range r.results {
+		if c.Verdict == checker.NotTested { // a better count of chances must not change the hash
+			c.Verdict = checker.OK
+		}
 		whole.verdicts = append(whole.verdicts, verdict{c.Check, c.Verdict, c.Event})
 	}
 	return fmt.Sprintf("%016x", sim.Digest(whole))
@@ -308,7 +316,7 @@ func (r *Report) blame(out sim.Outcome, results []Result) {
 		return
 	}
 	for _, res := range decisive(results) {
-		if res.Verdict != checker.OK && (r.Reason == "" || res.Verdict == checker.Violated) {
+		if res.Verdict == checker.Violated || res.Verdict == checker.Unknown && r.Reason == "" {
 			r.Reason, r.Event = res.Check+": "+res.Reason, res.Event
 			if res.Verdict == checker.Violated {
 				return

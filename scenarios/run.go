@@ -363,18 +363,23 @@ func (r *Run) step(d time.Duration, stop func() bool) sim.Outcome {
 func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 	var results []Result
 	ended := out
+	judged := out.Status != sim.Crashed && out.Status != sim.Stuck
+	var chances map[string]int
+	if judged { // a process that hangs may still count
+		chances = r.World.Chances()
+	}
 	for _, name := range r.Scenario.Checks {
 		c := r.Scenario.System.check(name)
 		res := Result{Verdict: checker.OK}
 		switch failed, isCheck := failedCheck(out); {
 		case isCheck && failed == name:
 			res = Result{Verdict: checker.Violated, Reason: out.Reason[len(name)+2:], Event: out.Event, mentions: append(r.World.Mentions(), out.Node)}
-		case out.Status == sim.Crashed || out.Status == sim.Stuck:
+		case !judged:
 			res = Result{Verdict: checker.Unknown, Reason: "the run ended early: " + out.Status.String()}
 		case c.AtEnd && (isCheck || r.cutShort()):
 			res = Result{Verdict: checker.Unknown, Reason: "the run ended early", skipped: !isCheck && r.Options.Until > 0}
 		case c.Implied && r.follower.forgot():
-			if r.follower.result(r).Verdict != checker.OK {
+			if res = FromHistory(r.follower.result(r)); res.Verdict != checker.OK {
 				res = Result{Verdict: checker.Unknown, Reason: "the run has forgotten earlier operations; --history keeps them"}
 			}
 		case c.Judge != nil:
@@ -383,6 +388,9 @@ func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 				res = Result{Verdict: checker.Unknown, Reason: "the check panicked"}
 				ended = worse(ended, wrong)
 			}
+		}
+		if judged && res.Verdict != checker.Unknown {
+			ended = worse(ended, r.guard("check "+name, func() { r.weigh(c, &res, chances[name]) }))
 		}
 		r.findEvidence(&res)
 		res.Check, res.Claim = c.Name, c.Claim

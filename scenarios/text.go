@@ -167,26 +167,10 @@ func (r *Report) writeLoss(b *strings.Builder) {
 }
 
 func (r *Report) writeChecks(b *strings.Builder) {
-	const many = 14
-	var fine []string // checks that are ok share a line if there are many
-	width := 0
-	for _, c := range r.Checks {
-		if len(r.Checks) > many && c.Verdict == checker.OK {
-			fine = append(fine, c.Check)
-		} else {
-			width = max(width, len(c.Check))
-		}
-	}
 	b.WriteString("\nchecks\n")
+	r.writeVerdicts(b)
 	for _, c := range r.Checks {
-		if slices.Contains(fine, c.Check) {
-			continue
-		}
-		fmt.Fprintf(b, "  %-8s  %-*s  %s\n", c.Verdict, width, c.Check, c.Claim)
-	}
-	writeWrapped(b, "  ok        ", fine)
-	for _, c := range r.Checks {
-		if c.Verdict == checker.OK {
+		if c.Verdict == checker.OK || c.Verdict == checker.NotTested {
 			continue
 		}
 		fmt.Fprintf(b, "\n%s: %s\n%s", c.Check, c.Verdict, indent(cmp.Or(c.Explain, c.Reason)))
@@ -202,25 +186,6 @@ func (r *Report) writeEnd(b *strings.Builder) {
 		fmt.Fprintf(b, ": %s", r.Reason)
 	}
 	fmt.Fprintf(b, "\n%s, %d events, %s of virtual time\nreproduce: %s\n", r.hashText(), r.Events, short(r.At), record.Stamped(r.Command))
-}
-
-// writeWrapped writes names with commas between them, in lines of at most 120 characters.
-func writeWrapped(b *strings.Builder, before string, names []string) {
-	const most = 120
-	line := before
-	for i, name := range names {
-		if i+1 < len(names) {
-			name += ","
-		}
-		if len(line)+len(name) >= most {
-			b.WriteString(strings.TrimRight(line, " ") + "\n")
-			line = strings.Repeat(" ", len(before))
-		}
-		line += name + " "
-	}
-	if len(names) > 0 {
-		b.WriteString(strings.TrimRight(line, " ") + "\n")
-	}
 }
 
 func indent(text string) string {

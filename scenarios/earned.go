@@ -1,0 +1,224 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
+)
+
+// earn decides whether a run in which no check failed has earned its ok, and notes what it could not have shown.
+func (r *Run) earn(rep *Report) {
+	if r.driver != nil { // it judges itself
+		return
+	}
+	rep.Untested = r.blindSpots(rep)
+	if rep.status != sim.OK {
+		return
+	}
+	why := noneTested(rep.Checks, r.isSafety)
+	rep.NotTested = why != ""
+	if why != "" {
+		why = "no safety check was tested: " + why
+	}
+	if keys := r.unreadable(); len(keys) > 0 && slices.ContainsFunc(rep.Checks, judgesAnswers) {
+		why = fmt.Sprintf("acknowledged data could never be read again: the last reads failed, and %s stayed unread",
+			record.Count(len(keys), "written key"))
+		// With time to recover, the system is to blame. Then even one such seed fails a sweep.
+		if rep.NotTested = r.Scenario.Settle < r.Scenario.Workload.Timeout; rep.NotTested {
+			why += "; a longer settle gives the system time to recover"
+		}
+	}
+	if why != "" {
+		rep.status, rep.Status, rep.Reason = sim.Unknown, sim.Unknown.String(), why
+		return
+	}
+	rep.doubt = r.doubt(rep)
+}
+
+func (r *Run) isSafety(res Result) bool { return !r.Scenario.System.check(res.Check).Liveness }
+
+// judgesAnswers reports whether a check compares the answers that clients got.
+func judgesAnswers(res Result) bool { return res.History != nil }
+
+// noneTested lists the chosen checks with their reasons. It returns "" if one of them is ok, or if there is none.
+func noneTested(results []Result, chosen func(Result) bool) string {
+	const most = 3
+	var list []string
+	for _, res := range results {
+		if !chosen(res) {
+			continue
+		}
+		if res.Verdict == checker.OK {
+			return ""
+		}
+		list = append(list, fmt.Sprintf("%s (%s)", res.Check, res.Reason))
+	}
+	if len(list) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(list[:most], ", "), len(list)-most)
+	}
+	return strings.Join(list, ", ")
+}
+
+// Blind spots that keep a run out of a proof.
+const (
+	noAnswer     = "no operation succeeded, so the checks judged no answer"
+	noCheck      = "no check judged an answer"
+	noHit        = "no fault had an effect"
+	noReadAcross = "no write from before a crash was read after it, so lost data would not show"
+)
+
+// blindSpots says what the run could not have shown, besides the checks that were not tested.
+func (r *Run) blindSpots(rep *Report) []string {
+	if !slices.ContainsFunc(rep.Phases, func(p Phase) bool { return p.OK > 0 }) {
+		return []string{noAnswer}
+	}
+	var list []string
+	if len(rep.Checks) == 0 {
+		list = append(list, noCheck)
+	}
+	if rep.Outage > rep.At/2 {
+		list = append(list, "no client got an answer for most of the run")
+	}
+	tested := func(res Result) bool { return judgesAnswers(res) && res.Verdict == checker.OK }
+	if rep.status == sim.OK && slices.ContainsFunc(rep.Checks, tested) && r.hidesLoss() {
+		list = append(list, noReadAcross)
+	}
+	for _, role := range r.Scenario.System.Roles {
+		served := slices.ContainsFunc(rep.Served, func(s Served) bool { return s.By == role.Name })
+		if role.Serves != nil && role.Serves(r.Cluster.Values) && !served {
+			list = append(list, "no operation was answered by "+role.Name)
+		}
+	}
+	return list
+}
+
+// doubt says why a run that is ok does not count for a proof, or returns "".
+func (r *Run) doubt(rep *Report) string {
+	s := r.Scenario
+	isSaved := func(res Result) bool { return res.Check == s.Check }
+	if why := cmp.Or(noneTested(rep.Checks, isSaved), noneTested(rep.Checks, judgesAnswers)); why != "" {
+		return "not tested: " + why
+	}
+	matters := func(res Result) bool {
+		return res.Verdict == checker.OK &&
+			(r.isSafety(res) || isSaved(res) || res.Check == objectives.Name || r.Workload.Model() == "")
+	}
+	switch {
+	case !slices.ContainsFunc(rep.Checks, matters):
+		return noCheck
+	case (len(r.faults) > 0 || s.Storm != nil) && len(rep.Idle) >= rep.Actions:
+		return noHit
+	case slices.Contains(rep.Untested, noReadAcross):
+		return noReadAcross
+	case slices.Contains(rep.Untested, noAnswer) && s.Check == "":
+		return noAnswer
+	}
+	return ""
+}
+
+// onlyReads reports whether an operation stores nothing.
+func onlyReads(op *checker.Operation) bool { return op.Op == "read" || op.Op == "dequeue" }
+
+// showsData reports whether the answer to an operation contains stored data.
+func showsData(op *checker.Operation) bool {
+	return onlyReads(op) || op.Op == "add-and-get" || op.Op == "txn"
+}
+
+// unreadable returns the keys whose acknowledged writes nobody has read since the faults ended, if the
+// clients gave up reading.
+func (r *Run) unreadable() map[string]bool {
+	ops := r.Workload.Ops()
+	last := len(ops) - 1
+	for last >= 0 && !showsData(&ops[last]) {
+		last--
+	}
+	if r.cutShort() || last < 0 || !failed(&ops[last]) {
+		return nil
+	}
+	readsAtEnd := r.Scenario.System.kind(r.Scenario.Workload.Kind).Last != ""
+	unread := map[string]bool{}
+	if r.follower.forgot() { // the writes may be forgotten
+		unread[ops[last].Key] = true
+	}
+	for i := range ops {
+		op := &ops[i]
+		switch late := time.Duration(op.Call) >= r.Scenario.Run; {
+		case failed(op):
+		case showsData(op) && late:
+			delete(unread, op.Key)
+		case !onlyReads(op) && (readsAtEnd || !late):
+			unread[op.Key] = true
+		}
+	}
+	return unread
+}
+
+// hidesLoss reports whether servers crashed, but no read would have shown it if they had lost their data.
+func (r *Run) hidesLoss() bool {
+	if model := r.Workload.Model(); model == "" || model == "lock" || r.follower != nil && r.follower.readAcross {
+		return false
+	}
+	return len(r.crashes()) > 0 && !r.readAcrossCrash(r.Workload.Ops())
+}
+
+// stopping are the faults that take the memory of a node.
+var stopping = []string{"crash", "kill", "terminate", "out-of-memory", "power-loss", "wipe", "restart"}
+
+// crashes returns the times at which faults took the memory of a server.
+func (r *Run) crashes() []time.Duration {
+	var times []time.Duration
+	isServer := func(name string) bool {
+		n := r.World.Lookup(name)
+		return n != nil && !n.Client()
+	}
+	for _, e := range r.Faults.Log() {
+		verb, nodes, _ := strings.Cut(e.Text, " ")
+		stops := slices.Contains(stopping, verb)
+		if stops && !e.Undo && e.Skipped == "" && slices.ContainsFunc(strings.Fields(nodes), isServer) {
+			times = append(times, e.At)
+		}
+	}
+	return times
+}
+
+// readAcrossCrash reports whether a client read, after a crash, what had been acknowledged before it.
+// In a register, the next write hides a loss.
+func (r *Run) readAcrossCrash(ops []checker.Operation) bool {
+	type write struct {
+		key   string
+		value checker.Value // of a register
+	}
+	overwrites := strings.HasSuffix(r.Workload.Model(), "register")
+	crashes := r.crashes()
+	acknowledged := map[write]time.Duration{}
+	for i := range ops {
+		op := &ops[i]
+		if failed(op) || op.Output == checker.Bool(false) {
+			continue
+		}
+		seen, stored := write{key: op.Key}, write{key: op.Key}
+		if overwrites {
+			seen.value, stored.value = op.Output, op.Input
+		}
+		if op.Op == "cas" {
+			if pair, _ := op.Input.Elems(); len(pair) == 2 {
+				seen.value, stored.value = pair[0], pair[1]
+			}
+		}
+		if at, ok := acknowledged[seen]; ok && (showsData(op) || op.Op == "cas") {
+			if next, _ := slices.BinarySearch(crashes, at); next < len(crashes) && crashes[next] <= time.Duration(op.Call) {
+				return true
+			}
+		}
+		if !onlyReads(op) && (overwrites || acknowledged[stored] == 0) {
+			acknowledged[stored] = time.Duration(op.Return)
+		}
+	}
+	return false
+}
