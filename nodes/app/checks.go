@@ -71,7 +71,7 @@ const (
 	purged          = "purged"
 )
 
-var checks = []scenarios.Check{
+var checks = withSubjects([]scenarios.Check{
 	watched(atMostOnce, "a request marked once is carried out at most once"),
 	watched(retryBudget, "the retries of a machine stay within its retry budget"),
 	watched(inRotation, "a caller sends no requests to replicas that are draining, ejected or unhealthy"),
@@ -102,13 +102,15 @@ var checks = []scenarios.Check{
 	watched(notOversold, "no more pieces of a key are taken than there were"),
 	{
 		Name: durability, Claim: "at the end, the database has every write that users know of, or a later one",
-		Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).judgeWrites(r) },
+		Chance: "acknowledged write", Count: kit.Succeeded("write"),
+		Applies: func(r *scenarios.Run) bool { return r.Workload.Model() == "register" },
+		Judge:   func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).judgeWrites(r) },
 	},
 	watched(oneProbe, "an open circuit breaker lets one call pass at a time"),
 	watched(sharedLimit, "replicas that share a rate limit admit no more than it allows"),
 	watched(purged, "a replica never answers with what it fetched before it was purged"),
 	watched(zeroTrust, "with tls, a replica accepts only callers with a valid certificate"),
-}
+})
 
 func watched(name, claim string) scenarios.Check {
 	return scenarios.Check{Name: name, Claim: claim, Watch: func(r *scenarios.Run) {
@@ -162,6 +164,7 @@ func (w *watch) begins(p *sim.Proc, t *task) {
 	if !t.request.once {
 		return
 	}
+	p.Chance(atMostOnce)
 	if w.begun[t.ID] {
 		w.fail(p, atMostOnce, "%s carries out %s %s a second time", p.Node().Name(), t.request.name, t.Key)
 	}
@@ -170,6 +173,9 @@ func (w *watch) begins(p *sim.Proc, t *task) {
 
 // queues is called when a request begins to wait in a replica.
 func (w *watch) queues(p *sim.Proc, s *server) {
+	if s.Queue != unlimited && s.gate.Waiting() >= int(s.Queue) {
+		p.Chance(queueLimit)
+	}
 	if waiting := s.gate.Waiting(); s.Queue != unlimited && waiting > int(s.Queue) {
 		w.fail(p, queueLimit, "%s has %d requests in its queue, expected at most %d", p.Node().Name(), waiting, s.Queue)
 	}
@@ -187,6 +193,7 @@ func (w *watch) retried(p *sim.Proc, c *caller) {
 		return
 	}
 	at := pair{p.Node().Name(), c.index}
+	p.Chance(retryBudget)
 	w.retries[at]++
 	most := float64(reserve*p.Node().Incarnation()) + float64(float64(c.Budget)*float64(w.requests[at]))
 	if retries := w.retries[at]; float64(retries) > most {
@@ -205,13 +212,14 @@ func (w *watch) chooses(p *sim.Proc, c *caller, to *endpoint, isRetry bool) {
 	if c.Balance == "shard" { // there is no choice
 		return
 	}
-	live, healthy, total := 0, 0, 0
+	live, healthy, total, avoided := 0, 0, 0, false
 	for _, r := range c.pool.endpoints {
 		if r.absent {
 			continue
 		}
 		live += boolInt(!r.draining)
 		healthy += boolInt(!r.draining && !r.down && !r.ejected)
+		avoided = avoided || r.draining || r.ejected
 		total += r.inFlight
 	}
 	if c.disturbed = c.disturbed || isRetry || healthy < len(c.pool.endpoints) || !w.calm(); !c.disturbed {
@@ -225,16 +233,26 @@ func (w *watch) chooses(p *sim.Proc, c *caller, to *endpoint, isRetry bool) {
 	}
 	died, now := c.died[to.number], p.World().Now()
 	const fails = 4 // three probes, and the time until the first
+	longDead := func(died time.Duration) bool { return died > 0 && now-max(died, c.born) > fails*c.Probe }
+	if avoided {
+		p.Chance(inRotation)
+	}
+	if c.Probe > 0 && slices.ContainsFunc(c.died, longDead) && !w.paused() {
+		p.Chance(noDeadServer)
+	}
 	switch {
 	case to.draining:
 		w.fail(p, inRotation, "%s sent a request to %s, although it has known since %v that %s is draining", p.Node().Name(), to.name, to.left, to.name)
 	case to.ejected:
 		w.fail(p, inRotation, "%s sent a request to %s, which it had ejected at %v", p.Node().Name(), to.name, to.out)
-	case c.Probe > 0 && died > 0 && now-max(died, c.born) > fails*c.Probe && !w.paused():
+	case c.Probe > 0 && longDead(died) && !w.paused():
 		w.fail(p, noDeadServer, "%s sent a request to %s, which has been dead for %v. Its last %d health checks there have failed",
 			p.Node().Name(), to.name, (now - died).Round(time.Millisecond), max(0, -to.probes))
 	case c.Balance == "hash" && !isRetry:
 		most := int(math.Ceil(float64(1.25*float64(total+1)) / float64(max(1, healthy))))
+		if total+1 > most {
+			p.Chance(boundedLoad)
+		}
 		if to.inFlight+1 > most {
 			idle := slices.MinFunc(c.pool.endpoints, func(a, b *endpoint) int { return a.inFlight - b.inFlight })
 			w.fail(p, boundedLoad, "%s sends one more request to %s. Now %d of its %d outstanding requests are there, expected at most %d, and %d at %s",
@@ -248,6 +266,7 @@ func (w *watch) passes(p *sim.Proc, c *caller, b *policy.Breaker) {
 	if b.State == policy.Closed {
 		return
 	}
+	p.Chance(oneProbe)
 	if last, ok := w.probes[b]; ok && p.World().Now()-last.At < b.Sleep {
 		w.fail(p, oneProbe, "%s has an open circuit breaker for %s, but lets a call pass %v after the one at %v",
 			p.Node().Name(), c.name, (p.World().Now() - last.At).Round(time.Millisecond), last)
@@ -269,6 +288,7 @@ func (w *watch) admits(p *sim.Proc, s *server, client string) {
 		w.admitted[at] = &passed{since: now}
 	}
 	a := w.admitted[at]
+	p.Chance(sharedLimit)
 	a.count++
 	extra := 1 + float64(float64(s.Burst)*float64(s.Limit.Requests))
 	if strings.HasSuffix(s.Limiter, "window") { // the first and the last one can both be full
@@ -287,6 +307,7 @@ func (w *watch) admits(p *sim.Proc, s *server, client string) {
 
 // sends is called when a request is sent to a replica, hears when its answer has arrived or is late.
 func (w *watch) sends(p *sim.Proc, to *endpoint) {
+	p.Chance(counted)
 	if to.inFlight++; to.outstanding != to.inFlight {
 		w.fail(p, counted, "%s counts %d outstanding requests at %s, but there are %d since %v", p.Node().Name(), to.outstanding, to.name, to.inFlight, to.heard)
 	}
@@ -296,6 +317,9 @@ func (w *watch) hears(p *sim.Proc, to *endpoint) {
 	to.inFlight--
 	switch to.heard = scenarios.Now(p, ""); {
 	case !to.ejected:
+		if to.out.At != 0 {
+			p.Chance(readmission)
+		}
 		to.out = scenarios.Earlier{}
 	case to.out.At == 0:
 		to.out = scenarios.Now(p, "ejects "+to.name)
@@ -303,12 +327,18 @@ func (w *watch) hears(p *sim.Proc, to *endpoint) {
 }
 
 func (w *watch) cancels(p *sim.Proc, loser Cancel) {
+	if w.calm() {
+		p.Chance(losersCancelled)
+	}
 	w.cancelled[loser] = scenarios.Now(p, "has its answer, and no longer needs the other try")
 }
 
 // sells is called when a piece of a key was taken.
 func (w *watch) sells(p *sim.Proc, s *deployed, key string) {
 	s.sold[key]++
+	if s.sold[key] == s.pieces {
+		p.Chance(notOversold)
+	}
 	if sold := s.sold[key]; sold > s.pieces {
 		w.fail(p, notOversold, "%s has sold %d pieces of %s, but there were only %d", s.name, sold, key, s.pieces)
 	}
@@ -348,8 +378,9 @@ func (r *run) judgeEjections() scenarios.Result {
 // judgeShares compares the replicas of each service. Round robin is exact for each caller. Random choices
 // have a binomial spread, of which five standard deviations are allowed. Other algorithms follow the load.
 func (r *run) judgeShares() scenarios.Result {
+	judged := 0
 	for _, s := range r.services {
-		if s.store != nil || r.kube != nil || s.Balance != "round-robin" && s.Balance != "random" || len(s.Weights) > 1 {
+		if s.store != nil || r.kube != nil || !s.sharesEqually() {
 			continue
 		}
 		picked, total, callers, twice := make([]int, len(s.names)), 0, 0, []any(nil)
@@ -370,6 +401,9 @@ func (r *run) judgeShares() scenarios.Result {
 		if s.Balance != "round-robin" {
 			slack += float64(5 * math.Sqrt(float64(expected*(1-share))))
 		}
+		if float64(total)-expected > slack { // else one replica could have got all
+			judged += total
+		}
 		for i, n := range picked {
 			if math.Abs(float64(n)-expected) > slack {
 				format, args := "%s got %d of %d requests, expected %.1f ± %.1f", []any{s.names[i], n, total, expected, slack}
@@ -380,5 +414,5 @@ func (r *run) judgeShares() scenarios.Result {
 			}
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(judged, subjects[fair].chance)
 }

@@ -107,6 +107,9 @@ func (c Certificate) valid(now time.Time) bool {
 
 // hello answers a handshake. The session lasts until one of the two restarts.
 func (s *server) hello(p *sim.Proc, from string, c Certificate) (any, error) {
+	if !c.valid(p.Now()) {
+		p.Chance(zeroTrust)
+	}
 	isAllowed := s.Allow == nil || slices.Contains(s.Allow, c.Identity)
 	if !isAllowed || !c.valid(p.Now()) && (!s.TrustsExpired || c.Identity == "") {
 		return nil, ErrNoCertificate

@@ -252,7 +252,7 @@ func storeChecks(a *app) []scenarios.Check {
 
 // storeCheck returns a check of all stores that have a check of this name.
 func (a *app) storeCheck(c *scenarios.Check) scenarios.Check {
-	all := scenarios.Check{Name: c.Name, Claim: c.Claim, AtEnd: c.AtEnd}
+	all := scenarios.Check{Name: c.Name, Claim: c.Claim, AtEnd: c.AtEnd, Chance: c.Chance, Liveness: c.Liveness}
 	all.Watch = func(r *scenarios.Run) {
 		a.eachStore(r, c.Name, func(_ string, c *scenarios.Check, r *scenarios.Run) {
 			if c.Watch != nil {
@@ -263,11 +263,20 @@ func (a *app) storeCheck(c *scenarios.Check) scenarios.Check {
 	all.Judge = func(r *scenarios.Run) (worst scenarios.Result) {
 		worst.Verdict = checker.OK
 		a.eachStore(r, c.Name, func(store string, c *scenarios.Check, r *scenarios.Run) {
-			if c.Judge == nil || worst.Verdict == checker.Violated {
+			if worst.Verdict == checker.Violated {
 				return
 			}
-			if res := c.Judge(r); res.Verdict != checker.OK {
+			res := scenarios.Result{Verdict: checker.OK}
+			if c.Judge != nil {
+				res = c.Judge(r)
+			}
+			if res.Chances == nil && c.Count != nil {
+				res = res.Counted(c.Count(r), c.Chance)
+			}
+			if res.Verdict != checker.OK {
 				worst, worst.Reason = res, store+": "+res.Reason
+			} else if worst.Verdict == checker.OK {
+				addChances(&worst, store, res)
 			}
 		})
 		return worst

@@ -57,6 +57,9 @@ func (s *site) observe(p *sim.Proc, t Transfer) {
 	}
 	now := end{t, scenarios.Now(p, fmt.Sprintf("marks %v as %v", t, t.State))}
 	first, known := s.ended[t.ID]
+	if known {
+		p.Chance("settled")
+	}
 	if !known {
 		s.ended[t.ID] = now
 	} else if (first.State == Posted) != (t.State == Posted) {
@@ -83,6 +86,7 @@ func (s *site) observe(p *sim.Proc, t Transfer) {
 
 // watchLimit looks at the account of the payer after a new transfer.
 func (s *site) watchLimit(p *sim.Proc, t Transfer, checked scenarios.Earlier) {
+	p.Chance("limit")
 	if owes := -s.balance(t.Debit); owes > s.Overdraft {
 		s.violate(p, "limit", scenarios.Violated("%s lets %s owe %d, and the limit is %d: another payment came between the check and the debit",
 			s.name, t.Debit, owes, s.Overdraft), checked, s.debited[t.Debit])
@@ -94,7 +98,7 @@ func (s *site) watchLimit(p *sim.Proc, t Transfer, checked scenarios.Earlier) {
 func once(r *scenarios.Run) scenarios.Result {
 	lost, paid := lost(r)
 	if twice := judge("once")(r); twice.Verdict != checker.OK || len(lost) == 0 {
-		return twice
+		return twice.Counted(paid, "acknowledged payment")
 	}
 	return scenarios.Violated("%d of %d acknowledged payments are gone, the first of them by %v", len(lost), paid, lost[0])
 }

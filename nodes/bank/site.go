@@ -189,6 +189,9 @@ func (s *site) audit(p *sim.Proc) checker.Value {
 		debits += a.DebitsPending + a.DebitsPosted
 		credits += a.CreditsPending + a.CreditsPosted
 	}
+	if len(s.transfers) > 0 {
+		p.Chance("balanced")
+	}
 	if debits != credits {
 		found := scenarios.Violated("%s finds debits of %d and credits of %d", s.name, debits, credits)
 		if before < len(s.changes) {

@@ -25,13 +25,16 @@ var System = &scenarios.System{
 	Knobs: kit.Knobs[settings](),
 	Kinds: []workload.Kind{{Name: "payments", Help: "customers pay each other, and auditors add up all accounts of a bank", Next: next}},
 	Checks: []scenarios.Check{
-		{Name: "balanced", Claim: "in every answer, debits and credits are equal", Judge: judge("balanced")},
-		{Name: "limit", Claim: "no customer spends more than they have", Judge: judge("limit")},
+		{Name: "balanced", Claim: "in every answer, debits and credits are equal",
+			Chance: "audit after a payment", Judge: judge("balanced")},
+		{Name: "limit", Claim: "no customer spends more than they have",
+			Chance: "debit", Judge: judge("limit")},
 		{Name: "once", Claim: "every acknowledged payment is made exactly once", AtEnd: true, Judge: once, Lost: func(r *scenarios.Run) (int, bool) {
 			lost, acknowledged := lost(r)
 			return len(lost), acknowledged > 0
 		}},
-		{Name: "settled", Claim: "both banks end a payment in the same way, once", Judge: judge("settled")},
+		{Name: "settled", Claim: "both banks end a payment in the same way, once",
+			Chance: "comparison of two ends of a payment", Judge: judge("settled")},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Commands: []scenarios.Command{

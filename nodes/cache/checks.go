@@ -21,6 +21,7 @@ var checks = []scenarios.Check{
 		},
 	}, {
 		Name: "acknowledged-writes", Claim: "at the end, every acknowledged write or a later one is in the database or queued for it",
+		Chance: "acknowledged write", Count: kit.Succeeded("write"),
 		Judge: func(r *scenarios.Run) scenarios.Result {
 			if !r.World.Lookup(databaseName).Up() {
 				return scenarios.Result{Verdict: checker.Unknown, Reason: "the database is down at the end, so its rows cannot be checked"}
@@ -37,6 +38,14 @@ var checks = []scenarios.Check{
 		},
 	}, {
 		Name: "hit-rate", Claim: "the hit rate is at least min-hit-rate",
+		Liveness: true, Chance: "read under a min-hit-rate",
+		Applies: func(r *scenarios.Run) bool { return of(r.Cluster).MinHitRate > 0 },
+		Count: func(r *scenarios.Run) int {
+			if t := of(r.Cluster); t.MinHitRate > 0 {
+				return t.Count.HitRate.Of
+			}
+			return 0
+		},
 		Judge: func(r *scenarios.Run) scenarios.Result {
 			t := of(r.Cluster)
 			hits, reads := float64(t.Count.HitRate.Part), float64(t.Count.HitRate.Of)
@@ -47,6 +56,8 @@ var checks = []scenarios.Check{
 		},
 	}, {
 		Name: "database-load", Claim: "the database never has more than max-load concurrent requests",
+		Liveness: true, Chance: "request at the busiest moment",
+		Count: func(r *scenarios.Run) int { return of(r.Cluster).Count.DatabasePeak },
 		Judge: func(r *scenarios.Run) scenarios.Result {
 			if t := of(r.Cluster); t.Count.DatabasePeak > t.MaxLoad {
 				res := scenarios.Violated("the database had %d concurrent requests, expected at most %d", t.Count.DatabasePeak, t.MaxLoad)

@@ -12,6 +12,7 @@ import (
 // watchConfirmed remembers when a payment was first confirmed.
 func (n *node) watchConfirmed(p *sim.Proc, m Payment) {
 	if _, known := n.confirmed[m]; !known {
+		p.Chance("final")
 		n.confirmed[m] = scenarios.Now(p, fmt.Sprintf("confirms that coin %s belongs to %s", m.Coin, m.To))
 	}
 }
@@ -63,7 +64,7 @@ func agreement(r *scenarios.Run) scenarios.Result {
 		return scenarios.Violated("%s and %s disagree from block %d on: one is from %s at %v, the other from %s at %v",
 			one.name, name, x.Height, x.Miner, c.found[x.ID], y.Miner, c.found[y.ID])
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(at*(len(c.names)-1), "comparison of old blocks")
 }
 
 // at returns a block of the chain.

@@ -28,7 +28,8 @@ var System = &scenarios.System{
 		return workload.Op{Name: "pay", Key: c.Key(), Input: c.Unique()}
 	}}},
 	Checks: []scenarios.Check{
-		{Name: "final", Claim: "a confirmed payment stays in the chain", Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).final }},
+		{Name: "final", Claim: "a confirmed payment stays in the chain",
+			Chance: "confirmed payment", Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).final }},
 		{Name: "agreement", Claim: "all nodes have the same chain, except for the newest blocks", AtEnd: true, Judge: agreement},
 	},
 	Mutants:   kit.Mutants[mutants](),

@@ -32,10 +32,15 @@ func (f *fleet) waits(p *sim.Proc) {
 }
 
 func carriedOut(r *scenarios.Run) scenarios.Result {
+	commands := 0
 	for _, op := range r.Workload.Ops() {
-		if op.Outcome == checker.OutcomeOK && !of(r.Cluster).fleet.done[op.Input] {
+		if op.Outcome != checker.OutcomeOK {
+			continue
+		}
+		commands++
+		if !of(r.Cluster).fleet.done[op.Input] {
 			return scenarios.Violated("a device has not carried out an acknowledged command: %v", op)
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(commands, "acknowledged command")
 }

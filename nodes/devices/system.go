@@ -27,7 +27,8 @@ var System = &scenarios.System{
 		return workload.Op{Name: "switch", Key: c.Key(), Input: c.Unique()}
 	}}},
 	Checks: []scenarios.Check{
-		{Name: "back", Claim: "after an outage, every device gets a session again", AtEnd: true, Judge: back},
+		{Name: "back", Claim: "after an outage, every device gets a session again",
+			Liveness: true, AtEnd: true, Judge: back},
 		{Name: "carried-out", Claim: "an acknowledged command was carried out", Judge: carriedOut},
 	},
 	Mutants:   kit.Mutants[mutants](),
@@ -107,7 +108,7 @@ func back(r *scenarios.Run) scenarios.Result {
 	i := slices.IndexFunc(c.fleet.devices, func(d device) bool { return d.gateway == "" })
 	switch {
 	case i < 0:
-		return scenarios.Result{Verdict: checker.OK}
+		return scenarios.Result{Verdict: checker.OK}.Counted(len(c.fleet.devices), "device")
 	case c.counts.Wasted > c.Devices:
 		return scenarios.Violated("%d of %d %s have no session at the end: since %v, %s and the other gateways have opened %d for devices that had given up",
 			c.fleet.offline, c.Devices, c.city, c.late, c.late.Who, c.counts.Wasted)

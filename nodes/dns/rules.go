@@ -7,6 +7,10 @@ import (
 
 // watch sees each plan that is applied.
 func (r *registry) watch(p *sim.Proc, enactor string, plan uint64) {
+	p.Chance("resolves")
+	if r.Record > 0 {
+		p.Chance("only-newer")
+	}
 	if plan < r.Record && r.Guard != "start" {
 		r.around.Breach(p, "%s replaces plan %d by plan %d of %s, which is older", r.name, r.Record, plan, enactor)
 	}

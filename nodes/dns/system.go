@@ -25,8 +25,10 @@ var System = &scenarios.System{
 		return workload.Op{Name: "look", Key: c.Key()}
 	}}},
 	Checks: []scenarios.Check{
-		{Name: "resolves", Claim: "the record always has addresses", AtEnd: true, Judge: resolves},
-		{Name: "only-newer", Claim: "a plan is never replaced by an older one", AtEnd: true, Judge: onlyNewer},
+		{Name: "resolves", Claim: "the record always has addresses",
+			Chance: "applied plan", AtEnd: true, Judge: resolves},
+		{Name: "only-newer", Claim: "a plan is never replaced by an older one",
+			Chance: "replaced plan", AtEnd: true, Judge: onlyNewer},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{{Name: "registry", Help: "the node with the plans and the record", Find: func(c *scenarios.Cluster) []string {

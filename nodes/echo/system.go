@@ -21,7 +21,7 @@ var System = &scenarios.System{
 	Doc:       scenarios.DocText(files),
 	Nodes:     1,
 	Workloads: []string{"counter"},
-	Checks:    []scenarios.Check{{Name: "says-back", Claim: "a reply repeats the word of its request"}},
+	Checks:    []scenarios.Check{{Name: "says-back", Claim: "a reply repeats the word of its request", Chance: "reply"}},
 	Mutants:   kit.Mutants[mutants](),
 	Scenarios: files,
 	Forgets:   true,
@@ -50,6 +50,7 @@ func (cl client) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker
 	if err != nil {
 		return checker.Nil, record.OutcomeOf(err)
 	}
+	p.Chance("says-back") // a check without any chance to fail is shown as not tested
 	if heard.Word != op.Key {
 		p.Fail("says-back", "sent %q, but the reply is for %q", op.Key, heard.Word)
 	}

@@ -38,9 +38,10 @@ func (c *cluster) acknowledges(p *sim.Proc, site string, s Setting) {
 func (c *cluster) soon(r *scenarios.Run) time.Duration { return r.World.Now() - 10*c.Every - c.Timeout }
 
 func judgeReadings(r *scenarios.Run) scenarios.Result {
-	c := of(r.Cluster)
+	c, readings := of(r.Cluster), 0
 	for _, site := range c.names {
 		t, last := c.twins[site], 0
+		readings += len(t.readings)
 		for _, stored := range t.readings {
 			m, ok := c.measured[site][stored.Number]
 			switch {
@@ -57,13 +58,13 @@ func judgeReadings(r *scenarios.Run) scenarios.Result {
 			}
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(readings, "reading")
 }
 
 func short(d time.Duration) time.Duration { return d.Round(10 * time.Millisecond) }
 
 func judgeSettings(r *scenarios.Run) scenarios.Result {
-	c := of(r.Cluster)
+	c, changed := of(r.Cluster), 0
 	for _, site := range c.names {
 		var want change
 		for _, x := range c.changes[site] {
@@ -71,11 +72,14 @@ func judgeSettings(r *scenarios.Run) scenarios.Result {
 				want = x
 			}
 		}
+		if want.at > 0 {
+			changed++
+		}
 		for i, has := range []Setting{c.sites[site].setting, c.twins[site].setting, c.open[site].Setting} {
 			if newer(has, want.Setting) != has {
 				return scenarios.Violated("%s has setting %s for %s, although %s was acknowledged at %v", []string{site, c.cloud, "the valve"}[i], has.Open, site, want.Open, short(want.at))
 			}
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(changed, "site with a new setting")
 }

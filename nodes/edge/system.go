@@ -32,7 +32,8 @@ var System = &scenarios.System{
 	}}},
 	Checks: []scenarios.Check{
 		{Name: "readings", Claim: "the cloud gets each reading once, with the time when it was measured, or knows that it was dropped", AtEnd: true, Judge: judgeReadings},
-		{Name: "one-controller", Claim: "a valve obeys one controller at a time", Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).both }},
+		{Name: "one-controller", Claim: "a valve obeys one controller at a time",
+			Chance: "order of a replaced controller", Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).both }},
 		{Name: "agree", Claim: "both sides end up with the newest setting", AtEnd: true, Judge: judgeSettings},
 	},
 	Mutants:   kit.Mutants[mutants](),
@@ -138,6 +139,9 @@ func (c *cluster) turn(p *sim.Proc, request sim.Message) {
 		return
 	}
 	v := c.open[m.Site]
+	if m.Epoch < v.epoch {
+		p.Chance("one-controller")
+	}
 	if m.Epoch < v.epoch && c.NotFenced && c.both.Verdict == checker.OK {
 		c.both = scenarios.Violated("the valve of %s obeys %s, although it has obeyed %s since %v", m.Site, request.From, v.by, v.since)
 		c.both.Event = p.World().Events()

@@ -38,7 +38,11 @@ func (s *server) stores(p *sim.Proc, m Store) {
 			s.disks[s.id], s.led[m.Interval], m.Group, m.Since, newest)
 	}
 	key, sum := fmt.Sprint(m.Object, " ", m.Index), checksum(m.Bytes)
-	switch first, known := s.sums[key]; {
+	first, known := s.sums[key]
+	if known {
+		p.Chance("intact")
+	}
+	switch {
 	case !known:
 		s.sums[key] = good{sum, scenarios.Now(p, "stores a good copy")}
 	case sum != first.sum && s.damage.Verdict == checker.OK:

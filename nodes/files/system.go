@@ -28,9 +28,10 @@ var System = &scenarios.System{
 	Knobs:     kit.Knobs[settings](),
 	Validate:  sound,
 	Workloads: []string{"register"},
-	Checks: []scenarios.Check{{Name: "intact", Claim: "no disk replaces a good copy by a damaged one", Judge: func(r *scenarios.Run) scenarios.Result {
-		return of(r.Cluster).damage
-	}}},
+	Checks: []scenarios.Check{{Name: "intact", Claim: "no disk replaces a good copy by a damaged one",
+		Chance: "further copy of a chunk", Judge: func(r *scenarios.Run) scenarios.Result {
+			return of(r.Cluster).damage
+		}}},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{{Name: "primary", Help: "the disk that leads the group with the names of all files", Find: func(sc *scenarios.Cluster) []string {
 		if c := of(sc); c.newest != nil && c.newest.Groups[0].primary() != crush.Hole {

@@ -14,6 +14,7 @@ import (
 func exact(r *scenarios.Run) scenarios.Result {
 	c := of(r.Cluster)
 	names := slices.Sorted(maps.Keys(c.written))
+	finished := 0
 	for _, j := range c.jobs {
 		output := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.HasPrefix(name, j.Output+"/part-") })
 		if len(output) < c.Reducers {
@@ -22,6 +23,9 @@ func exact(r *scenarios.Run) scenarios.Result {
 		var pairs []Pair
 		for _, name := range j.Input {
 			pairs = c.programs[j.Program].pairs(pairs, c.written[name].text)
+		}
+		if len(pairs) > 0 {
+			finished++
 		}
 		surplus := map[string]int{}
 		for record := range strings.Lines(c.programs[j.Program].reduce(pairs)) {
@@ -38,7 +42,7 @@ func exact(r *scenarios.Run) scenarios.Result {
 			}
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(finished, "finished job")
 }
 
 // wrong names the workers that have both written the output of a reduce task, if there are any.
@@ -80,7 +84,7 @@ func processed(r *scenarios.Run) scenarios.Result {
 		}
 	}
 	if len(bad) == 0 {
-		return scenarios.Result{Verdict: checker.OK}
+		return scenarios.Result{Verdict: checker.OK}.Counted(sent, "acknowledged log")
 	}
 	op := bad[0]
 	stored := c.written[c.reports[op.Input]].at

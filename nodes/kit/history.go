@@ -2,6 +2,7 @@ package kit
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -51,4 +52,17 @@ func JudgeLosses(database, node string, losses []Loss, err error) scenarios.Resu
 		return res
 	}
 	return scenarios.Result{Verdict: checker.OK}
+}
+
+// Succeeded returns a function for [scenarios.Check.Count]. It counts the successful operations that have one of the names.
+func Succeeded(names ...string) func(r *scenarios.Run) int {
+	return func(r *scenarios.Run) int {
+		n, ops := 0, r.Workload.Ops()
+		for i := range ops {
+			if ops[i].Outcome == checker.OutcomeOK && slices.Contains(names, ops[i].Op) {
+				n++
+			}
+		}
+		return n
+	}
 }

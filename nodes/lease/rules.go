@@ -16,6 +16,7 @@ func (c *cluster) begins(p *sim.Proc, token uint64) {
 
 // acts is called before a server serves a client as the leader of a term.
 func (c *cluster) acts(p *sim.Proc, token uint64) {
+	p.Chance("one-leader")
 	if name := p.Node().Name(); token <= c.newest && name != c.leader.Who {
 		p.Fail("one-leader", "%s still leads with token %d, but %s has led with token %d since %v", name, token, c.leader.Who, c.newest, c.leader)
 	}

@@ -36,8 +36,9 @@ var System = &scenarios.System{
 		return wrong.Err()
 	},
 	Workloads: []string{"counter"},
-	Checks:    []scenarios.Check{{Name: "one-leader", Claim: "at most one server leads at a time"}},
-	Mutants:   kit.Mutants[mutants](),
+	Checks: []scenarios.Check{{Name: "one-leader", Claim: "at most one server leads at a time",
+		Chance: "request that a leader served"}},
+	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
 		{Name: "leader", Help: "the server that has the lease", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "leader") }},
 		{Name: "followers", Help: "the servers that wait for the lease", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "follower") }},

@@ -69,6 +69,10 @@ func (c *cluster) twice() []int {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.follower.effects)), func(id int) bool { return c.follower.effects[id] < 2 })
 }
 
+func countSettled(r *scenarios.Run) int { return len(of(r.Cluster).settled(r)) }
+
+func countArrived(r *scenarios.Run) int { return len(of(r.Cluster).follower.effects) }
+
 func judgeDelivery(r *scenarios.Run) scenarios.Result {
 	c := of(r.Cluster)
 	lost := c.lost(r)

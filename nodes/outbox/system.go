@@ -30,9 +30,12 @@ var System = &scenarios.System{
 	Knobs: kit.Knobs[settings](),
 	Kinds: []workload.Kind{{Name: "orders", Help: "orders change a few times and then never again; clients look them up in the index", Next: next}},
 	Checks: []scenarios.Check{
-		{Name: "delivered", Claim: "every committed change reaches the index", AtEnd: true, Judge: judgeDelivery},
-		{Name: "convergence", Claim: "at the end, the index has the last value of each row", AtEnd: true, Judge: judgeRows},
-		{Name: "once", Claim: "no change counts twice", AtEnd: true, Judge: judgeEffects},
+		{Name: "delivered", Claim: "every committed change reaches the index",
+			Chance: "committed change", Count: countSettled, AtEnd: true, Judge: judgeDelivery},
+		{Name: "convergence", Claim: "at the end, the index has the last value of each row",
+			Chance: "committed change", Count: countSettled, AtEnd: true, Judge: judgeRows},
+		{Name: "once", Claim: "no change counts twice",
+			Chance: "change in the index", Count: countArrived, AtEnd: true, Judge: judgeEffects},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{

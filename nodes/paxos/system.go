@@ -23,13 +23,13 @@ var System = &scenarios.System{
 	Knobs:     kit.Knobs[settings](),
 	Validate:  sound,
 	Workloads: []string{"register", "cas-register", "counter", "set"},
-	Checks: kit.Checks(
+	Checks: awaitSlots(kit.Checks(
 		(kit.SameCommits|kit.SameState|kit.LogMatching).As("one-value-per-slot", "all servers learn the same value for a slot"),
 		kit.OneLeader.As("one-leader-per-ballot", "at most one leader per ballot"),
 		kit.Persistence.As("persistence", "after a crash, a server still has the ballot that it promised"),
 		kit.AcknowledgedWrites.As("acknowledged-writes", "no acknowledged write is lost"),
 		kit.CatchUp.As("catch-up", "after the last fault, every server learns what was chosen"),
-	),
+	)),
 	Mutants: kit.Mutants[mutants](),
 	Roles: kit.Roles(
 		scenarios.Role{Name: "leader", Help: "the leader of the newest ballot"},

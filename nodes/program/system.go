@@ -34,11 +34,20 @@ var System = func() *scenarios.System {
 // base is the part that all programs have in common.
 func base() *scenarios.System {
 	return &scenarios.System{
-		Name:   "program",
-		Doc:    scenarios.DocText(files),
-		Nodes:  1,
-		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault"}},
+		Name:  "program",
+		Doc:   scenarios.DocText(files),
+		Nodes: 1,
+		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault",
+			Liveness: true, Chance: "start of a program", Count: countStarts}},
 	}
+}
+
+func countStarts(r *scenarios.Run) int {
+	starts := 0
+	for _, name := range r.Cluster.Servers() {
+		starts += r.World.Lookup(name).Incarnation()
+	}
+	return starts
 }
 
 // deployment is a program with everything that the scenario file says about it. Runs do not change it.

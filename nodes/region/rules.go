@@ -41,6 +41,9 @@ func (c *cluster) acknowledge(p *sim.Proc, e Epoch) {
 	switch {
 	case c.Prepared == active:
 	case e.Number > c.epoch.Number:
+		if e.Writer != c.names[0] || c.epoch.Writer == c.names[1] {
+			p.Chance("one-region")
+		}
 		c.epoch, c.since = e, scenarios.Now(p, "sells for the first time since it took over")
 	case e.Number < c.epoch.Number && c.both.Verdict == checker.OK:
 		c.both = scenarios.Violated("%s still sells, although %s has sold since %v", p.Node().Name(), c.epoch.Writer, c.since)
@@ -73,9 +76,13 @@ func (c *cluster) known() map[Order]bool {
 
 func judgeKept(r *scenarios.Run) scenarios.Result {
 	c := of(r.Cluster)
-	known := c.known()
+	known, safe := c.known(), 0
 	for _, o := range c.sold {
-		if !known[o] && (c.inBoth[o] || c.Sync) {
+		if !c.inBoth[o] && !c.Sync {
+			continue
+		}
+		safe++
+		if !known[o] {
 			if at, ok := c.dropped[o]; ok {
 				return scenarios.Violated("order %s of %s was acknowledged and stored in both regions, but %s dropped it at %v", o.ID, o.Product, at.Who, at)
 			}
@@ -85,5 +92,5 @@ func judgeKept(r *scenarios.Run) scenarios.Result {
 			return scenarios.Violated("order %s of %s was acknowledged and stored in both regions, but no region sells any more", o.ID, o.Product)
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(safe, "order in both regions")
 }

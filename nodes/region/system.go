@@ -27,9 +27,11 @@ var System = &scenarios.System{
 	}}},
 	Checks: []scenarios.Check{
 		{Name: "kept", Claim: "no order is lost that both regions have stored; with sync=true, no acknowledged order", AtEnd: true, Judge: judgeKept},
-		{Name: "one-region", Claim: "unless both regions are active, one of them sells at a time", Judge: func(r *scenarios.Run) scenarios.Result {
-			return of(r.Cluster).both
-		}},
+		{Name: "one-region", Claim: "unless both regions are active, one of them sells at a time",
+			Applies: func(r *scenarios.Run) bool { return of(r.Cluster).Prepared != active },
+			Chance:  "takeover", Judge: func(r *scenarios.Run) scenarios.Result {
+				return of(r.Cluster).both
+			}},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{

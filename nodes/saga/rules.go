@@ -20,6 +20,9 @@ func (s *orders) noted(p *sim.Proc, g *saga) {
 
 // observe is called when a service has done something for an order.
 func (s *service) observe(p *sim.Proc, before State, e entry) {
+	if e.State != Refused {
+		p.Chance("once")
+	}
 	switch end := s.ends[e.ID]; {
 	case before == e.State && e.State != Refused:
 		p.Fail("once", "for %s, %s has %s order %s a second time; the first time was at %v", s.home(e.Order), s.server, s.words[e.State], e.ID, s.last[e.ID])
@@ -66,6 +69,7 @@ func (c *cluster) conclude(p *sim.Proc, g *saga) {
 			c.counts.Cancelled.Part++
 		}
 	}
+	p.Chance("atomic")
 	for _, s := range c.steps {
 		if state := s.known[g.ID].State; (state == Done) == g.Cancelled {
 			p.Fail("atomic", "%s has %s order %s, but %s has %s it (%v)", p.Node().Name(), verb, g.ID, s.server, s.words[state], cmp.Or(s.last[g.ID], c.begun[g.ID]))
@@ -78,13 +82,16 @@ func (c *cluster) conclude(p *sim.Proc, g *saga) {
 // judgeEnds looks for sagas that began long before the end of the run and are still open.
 func judgeEnds(r *scenarios.Run) scenarios.Result {
 	c := of(r.Cluster)
-	open := slices.DeleteFunc(slices.Sorted(maps.Keys(c.begun)), func(id string) bool {
+	due := slices.DeleteFunc(slices.Sorted(maps.Keys(c.begun)), func(id string) bool {
+		return c.begun[id].At > r.Scenario.Run+r.Scenario.Settle/2
+	})
+	open := slices.DeleteFunc(slices.Clone(due), func(id string) bool {
 		_, ended := c.ends[id]
-		return ended || c.begun[id].At > r.Scenario.Run+r.Scenario.Settle/2
+		return ended
 	})
 	if len(open) > 0 {
 		first := c.begun[open[0]]
 		return scenarios.Violated("%d orders have not ended, such as one that %s has begun at %v", len(open), first.Who, first)
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(len(due), "saga")
 }

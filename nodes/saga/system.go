@@ -36,9 +36,12 @@ var System = &scenarios.System{
 		}
 	}}},
 	Checks: []scenarios.Check{
-		{Name: "atomic", Claim: "all services do their step of an order, or all that have done it undo it"},
-		{Name: "once", Claim: "no service does or undoes a step twice"},
-		{Name: "ends", Claim: "every saga ends", AtEnd: true, Judge: judgeEnds},
+		{Name: "atomic", Claim: "all services do their step of an order, or all that have done it undo it",
+			Chance: "end of a saga"},
+		{Name: "once", Claim: "no service does or undoes a step twice",
+			Chance: "step"},
+		{Name: "ends", Claim: "every saga ends",
+			Liveness: true, AtEnd: true, Judge: judgeEnds},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{

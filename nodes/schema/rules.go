@@ -29,7 +29,12 @@ func (c *cluster) writes(p *sim.Proc, f fact, value checker.Value) {
 
 // reads is called when an application has read a field.
 func (c *cluster) reads(p *sim.Proc, f fact, value checker.Value) {
-	if m, ok := c.written[f]; ok && m.value != value {
+	m, ok := c.written[f]
+	if !ok {
+		return
+	}
+	p.Chance("understood")
+	if m.value != value {
 		p.Fail("understood", "%s reads the %s %v in document %s, but %s meant %v at %v", p.Node().Name(), f.field, value, f.document, m.at.Who, m.value, m.at)
 	}
 }
@@ -45,6 +50,7 @@ func (c *cluster) replaces(p *sim.Proc, application string, before, after Docume
 // compare is called when an application replaces a document.
 func (c *cluster) compare(p *sim.Proc, application string, before, after Document) {
 	for _, field := range slices.Sorted(maps.Keys(before.Fields)) {
+		p.Chance("kept")
 		if _, kept := after.Fields[field]; !kept {
 			m := c.written[fact{before.Name, field, before.Fields[field]}]
 			p.Fail("kept", "%s removes the %s %v of document %s, which %s had set at %v", application, field, m.value, before.Name, m.at.Who, m.at)

@@ -33,8 +33,10 @@ var System = &scenarios.System{
 	Knobs:     kit.Knobs[settings](),
 	Workloads: []string{"register"},
 	Checks: []scenarios.Check{
-		{Name: "kept", Claim: "no version removes a field that another one has written"},
-		{Name: "understood", Claim: "each version reads the value that was meant"},
+		{Name: "kept", Claim: "no version removes a field that another one has written",
+			Chance: "field of a replaced document"},
+		{Name: "understood", Claim: "each version reads the value that was meant",
+			Chance: "read of a written field"},
 	},
 	Mutants:   kit.Mutants[mutants](),
 	Scenarios: files,

@@ -29,7 +29,8 @@ var System = &scenarios.System{
 		{Name: "acknowledged-writes", Claim: "no acknowledged document is lost", Judge: keepsDocuments, AtEnd: true,
 			Lost: func(r *scenarios.Run) (int, bool) { lost, added := lostDocuments(r); return len(lost), added > 0 }},
 		{Name: "searchable", Claim: "a search finds every document that was acknowledged a refresh interval earlier", Judge: searchable},
-		{Name: "convergence", Claim: "at the end, all copies of a shard are equal", Judge: converged, AtEnd: true},
+		{Name: "convergence", Claim: "at the end, all copies of a shard are equal",
+			Liveness: true, Judge: converged, AtEnd: true},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
@@ -136,32 +137,42 @@ func keepsDocuments(r *scenarios.Run) scenarios.Result {
 
 func searchable(r *scenarios.Run) scenarios.Result {
 	refresh, ops := int64(of(r.Cluster).Refresh), r.Workload.Ops()
+	searches := 0
 	for _, read := range ops {
 		if read.Op != "read" || read.Outcome != checker.OutcomeOK {
 			continue
 		}
 		found, _ := read.Output.Elems()
+		mustFind := false
 		for _, add := range ops {
-			if add.Op == "add" && add.Outcome == checker.OutcomeOK && add.Key == read.Key && add.Return+refresh < read.Call && !slices.Contains(found, add.Input) {
+			if add.Op != "add" || add.Outcome != checker.OutcomeOK || add.Key != read.Key || add.Return+refresh >= read.Call {
+				continue
+			}
+			mustFind = true
+			if !slices.Contains(found, add.Input) {
 				res := scenarios.Violated("%v does not find the document of %v", read, add)
 				res.Event = read.ReturnEvent
 				return res
 			}
 		}
+		if mustFind {
+			searches++
+		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(searches, "search that had to find a document")
 }
 
 func converged(r *scenarios.Run) scenarios.Result {
-	c := of(r.Cluster)
+	c, compared := of(r.Cluster), 0
 	for i, sh := range c.replication.Newest().Shards {
 		for _, name := range sh.InSync[1:] {
+			compared += len(c.servers[name].Copies[i].Entries)
 			if has, want := c.servers[name].Copies[i].Entries, c.servers[sh.InSync[0]].Copies[i].Entries; !slices.Equal(has, want) {
 				return scenarios.Violated("%s has %d documents of shard %d at the end, but its primary %s has %d", name, len(has), i, sh.InSync[0], len(want))
 			}
 		}
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(compared, "document on a replica")
 }
 
 // session is a client's side. It sends its requests to one server, and to the next one if that fails.

@@ -26,9 +26,10 @@ var System = &scenarios.System{
 	Kinds: []workload.Kind{{Name: "predictions", Help: "clients ask for predictions of the newest checkpoint", Next: func(c *workload.Client) workload.Op {
 		return workload.Op{Name: "predict", Key: c.Key(), Input: checker.Int(int64(c.Rand.IntN(1000)))}
 	}}},
-	Checks: []scenarios.Check{{Name: "exact", Claim: "each checkpoint equals that of a training without failures", Judge: func(r *scenarios.Run) scenarios.Result {
-		return of(r.Cluster).verdict
-	}}},
+	Checks: []scenarios.Check{{Name: "exact", Claim: "each checkpoint equals that of a training without failures",
+		Chance: "checkpoint", Judge: func(r *scenarios.Run) scenarios.Result {
+			return of(r.Cluster).verdict
+		}}},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
 		{Name: "storage", Help: "the node that has the checkpoints", Find: func(c *scenarios.Cluster) []string { return []string{of(c).controller} }},
@@ -115,6 +116,9 @@ func (c *cluster) begin(p *sim.Proc, s Start) {
 
 // look compares a checkpoint with a training that never fails.
 func (c *cluster) look(p *sim.Proc, got State) {
+	if got.Step > 0 {
+		p.Chance("exact")
+	}
 	c.last = got.Step
 	for c.right.Step < got.Step {
 		gradient, examples := make([]int64, features), c.Batch*len(c.names)

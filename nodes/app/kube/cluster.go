@@ -420,6 +420,9 @@ func (k *Cluster) reconcile(p *sim.Proc, d *Deployment) {
 		k.create(d)
 	}
 	k.scheduleAll(d)
+	if create > 0 || lost > 0 {
+		p.Chance("rolling-update")
+	}
 	switch left := updated.Available + old.Available - lost; {
 	case k.Excess.Verdict != checker.OK:
 	case create > 0 && len(d.pods) > most:

@@ -108,6 +108,7 @@ func (k *Cluster) start(p *sim.Proc, m *machine, c *container, pod *Pod) {
 		c.node = n // somebody else has restarted it meanwhile
 		return
 	}
+	p.Chance("stable-names")
 	if n.Up() && k.Twin.Verdict == checker.OK {
 		k.Twin = scenarios.Violated("%s starts %s, which still runs on %s", m.name, pod.Name, pod.host)
 		k.Twin.Event = p.World().Events()

@@ -25,5 +25,5 @@ func (c *Config[E]) Judge(lost []checker.Operation, all int, data func(op checke
 	if len(lost) > 0 {
 		return scenarios.Violated("%d of %d acknowledged writes are lost, the first of them by %v", len(lost), all, lost[0])
 	}
-	return scenarios.Result{Verdict: checker.OK}
+	return scenarios.Result{Verdict: checker.OK}.Counted(all, "acknowledged write")
 }

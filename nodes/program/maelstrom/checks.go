@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -23,6 +24,7 @@ func when(op checker.Operation, format string, args ...any) scenarios.Earlier {
 
 var echoes = scenarios.Check{
 	Name: "echo", Claim: "each answer repeats its request",
+	Chance: "answer", Count: kit.Succeeded("echo"),
 	Judge: func(r *scenarios.Run) scenarios.Result {
 		for _, op := range r.Workload.Ops() {
 			if op.Outcome == checker.OutcomeOK && op.Output != op.Input {
@@ -46,13 +48,14 @@ var uniqueIDs = scenarios.Check{
 			}
 			first[op.Output] = op
 		}
-		return scenarios.Result{Verdict: checker.OK}
+		return scenarios.Result{Verdict: checker.OK}.Counted(max(len(first)-1, 0), "ID after the first")
 	},
 }
 
 // complete judges broadcast and g-set.
 var complete = scenarios.Check{
-	Name: "complete", Claim: "10s after the last operation, every node has all that was acknowledged", AtEnd: true,
+	Name: "complete", Claim: "10s after the last operation, every node has all that was acknowledged",
+	Chance: "acknowledged value", Count: kit.Succeeded("add", "broadcast"), AtEnd: true,
 	Judge: func(r *scenarios.Run) scenarios.Result {
 		sent := map[checker.Value]bool{}
 		var acknowledged []checker.Operation
@@ -89,7 +92,8 @@ var complete = scenarios.Check{
 
 // sum judges counters. An addition with unknown outcome may count.
 var sum = scenarios.Check{
-	Name: "sum", Claim: "10s after the last operation, every node returns the sum of all acknowledged additions", AtEnd: true,
+	Name: "sum", Claim: "10s after the last operation, every node returns the sum of all acknowledged additions",
+	Chance: "acknowledged addition", Count: kit.Succeeded("add"), AtEnd: true,
 	Judge: func(r *scenarios.Run) scenarios.Result {
 		var low, high int64
 		for _, op := range r.Workload.Ops() {
@@ -172,8 +176,25 @@ type log struct {
 
 // logs judges kafka.
 var logs = scenarios.Check{
-	Name: "logs", Claim: "each message has one offset, and no poll leaves out an acknowledged message", AtEnd: true,
+	Name: "logs", Claim: "each message has one offset, and no poll leaves out an acknowledged message",
+	Chance: "poll after a message", Count: countPolls, AtEnd: true,
 	Judge: func(r *scenarios.Run) scenarios.Result { return judgeLogs(r.Workload.Ops()) },
+}
+
+// countPolls returns the number of polls that had to return an acknowledged message.
+func countPolls(r *scenarios.Run) int {
+	polls, sent := 0, map[string]int64{} // by key: when a message was acknowledged
+	for _, op := range r.Workload.Ops() {
+		at, known := sent[op.Key]
+		switch {
+		case op.Outcome != checker.OutcomeOK:
+		case op.Op == "send" && !known:
+			sent[op.Key] = op.Return
+		case op.Op == "poll" && known && at < op.Call && (op.Input.IsNil() || len(entries(op.Output)) > 0):
+			polls++ // only the last polls must not be empty
+		}
+	}
+	return polls
 }
 
 func judgeLogs(ops []checker.Operation) scenarios.Result {

@@ -145,6 +145,7 @@ func (n *Node) receive(_ *sim.Proc, m sim.Message) {
 
 // Print sends a line that the program has written to its standard output.
 func (n *Node) Print(p *sim.Proc, line string) {
+	p.Chance(Protocol)
 	m, err := packet{line}.parse()
 	if err != nil || m.Dest == "" || m.Body == nil {
 		const most = 80

@@ -195,7 +195,9 @@ func (w *Workload) Extend(s *scenarios.System) {
 		}
 	}
 	s.Kinds = []workload.Kind{kind}
-	s.Checks = append(slices.Clone(w.checks), scenarios.Check{Name: Protocol, Claim: "programs follow the protocol of Maelstrom"})
+	s.Checks = append(slices.Clone(w.checks), scenarios.Check{
+		Name: Protocol, Claim: "programs follow the protocol of Maelstrom", Chance: "message", Liveness: true,
+	})
 	if w.rpcs[0].operation == "txn" {
 		s.Knobs = append(s.Knobs, level)
 	}

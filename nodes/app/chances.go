@@ -1,0 +1,70 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/orrery-sim/orrery/scenarios"
+)
+
+// subjects says for each check what a chance to fail is, and which services the check is about.
+var subjects = map[string]struct {
+	chance  string
+	applies func(s *deployed) bool // nil: all
+}{
+	atMostOnce: {"request that is marked once", func(s *deployed) bool {
+		return s.store == nil && slices.ContainsFunc(s.requests, func(r *request) bool { return r.once })
+	}},
+	retryBudget:     {"retry", func(s *deployed) bool { return s.Budget > 0 && (s.Tries > 1 || s.Hedge > 0) }},
+	inRotation:      {"request while a replica was out of rotation", hasChoice},
+	noDeadServer:    {"request while a replica was long dead", func(s *deployed) bool { return s.Probe > 0 }},
+	counted:         {"request", nil},
+	readmission:     {"ejection that ended", func(s *deployed) bool { return s.Outlier > 0 }},
+	fair:            {"request before the first failure", func(s *deployed) bool { return hasChoice(s) && s.sharesEqually() }},
+	boundedLoad:     {"request while others were outstanding", func(s *deployed) bool { return s.Balance == "hash" }},
+	queueLimit:      {"request that filled a queue", func(s *deployed) bool { return s.store == nil && s.Queue != unlimited }},
+	losersCancelled: {"cancelled try before the first fault", func(s *deployed) bool { return s.Hedge > 0 }},
+	notOversold:     {"key that sold out", func(s *deployed) bool { return len(s.sold) > 0 }},
+	oneProbe:        {"call at an open circuit breaker", func(s *deployed) bool { return s.Breaker != trip{} }},
+	sharedLimit:     {"admitted request", func(s *deployed) bool { return s.Limit.Requests > 0 && s.LimitScope == "shared" }},
+	purged:          {"kept answer after a purge", func(s *deployed) bool { return s.Keep > 0 }},
+	zeroTrust:       {"handshake with an invalid certificate", func(s *deployed) bool { return s.TLS }},
+}
+
+func hasChoice(s *deployed) bool { return s.store == nil && len(s.names) > 1 && s.Balance != "shard" }
+
+// sharesEqually reports whether all replicas should get the same number of requests.
+func (s *deployed) sharesEqually() bool {
+	return (s.Balance == "round-robin" || s.Balance == "random") && len(s.Weights) <= 1
+}
+
+// withSubjects completes the checks that have a row in subjects.
+func withSubjects(checks []scenarios.Check) []scenarios.Check {
+	for i := range checks {
+		subject, ok := subjects[checks[i].Name]
+		if !ok {
+			continue
+		}
+		checks[i].Chance = subject.chance
+		if subject.applies != nil {
+			checks[i].Applies = anyService(subject.applies)
+		}
+	}
+	return checks
+}
+
+func anyService(has func(s *deployed) bool) func(r *scenarios.Run) bool {
+	return func(r *scenarios.Run) bool { return slices.ContainsFunc(of(r.Cluster).services, has) }
+}
+
+// addChances adds the evidence of one store to that of all stores with the same check.
+func addChances(all *scenarios.Result, store string, one scenarios.Result) {
+	if one.Chances == nil {
+		return
+	}
+	if all.Chances == nil {
+		all.Chances = new(0)
+	}
+	*all.Chances += *one.Chances
+	all.Evidence = strings.TrimPrefix(all.Evidence+"; "+store+": "+one.Evidence, "; ")
+}
