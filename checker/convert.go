@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // ValueOf converts a Go value, such as a number, a text, a struct or a map. A struct becomes a map
@@ -25,8 +27,8 @@ func ValueOf(v any) Value {
 }
 
 func valueOf(v reflect.Value, depth int) Value {
-	if depth > maxValue {
-		panic(fmt.Sprintf("checker: a %s nested deeper than %d levels", v.Type(), maxValue))
+	if depth > format.MaxValue {
+		panic(fmt.Sprintf("checker: a %s nested deeper than %d levels", v.Type(), format.MaxValue))
 	}
 	if v.Type() == reflect.TypeFor[Value]() {
 		return Value{Kind(v.Field(0).Uint()), v.Field(1).Int(), v.Field(2).String()}
@@ -187,30 +189,29 @@ func decodeList(v Value, to reflect.Value, misfit error) error {
 }
 
 func decodeEntries(v Value, to reflect.Value, misfit error) error {
-	p := newEDNParser(strings.NewReader(v.text), int64(len(v.text)))
-	n, err := p.single()
-	if err != nil || v.kind != KindOther || n.kind != ednMap {
+	n, err := format.Parse(v.text)
+	if err != nil || v.kind != KindOther || n.Kind != format.Map {
 		return misfit
 	}
 	if to.Kind() == reflect.Map {
 		to.Set(reflect.MakeMap(to.Type()))
 	}
-	for i := 0; i+1 < len(n.kids); i += 2 {
+	for i := 0; i+1 < len(n.Kids); i += 2 {
 		if to.Kind() == reflect.Struct {
-			f := to.FieldByName(n.kids[i].name())
+			f := to.FieldByName(n.Kids[i].Name())
 			if !f.IsValid() || !f.CanSet() {
 				return misfit
 			}
-			if err := decode(n.kids[i+1].value(), f); err != nil {
+			if err := decode(formValue(&n.Kids[i+1]), f); err != nil {
 				return err
 			}
 			continue
 		}
 		key, elem := reflect.New(to.Type().Key()).Elem(), reflect.New(to.Type().Elem()).Elem()
-		if err := decode(n.kids[i].value(), key); err != nil {
+		if err := decode(formValue(&n.Kids[i]), key); err != nil {
 			return err
 		}
-		if err := decode(n.kids[i+1].value(), elem); err != nil {
+		if err := decode(formValue(&n.Kids[i+1]), elem); err != nil {
 			return err
 		}
 		to.SetMapIndex(key, elem)

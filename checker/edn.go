@@ -8,75 +8,16 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // readEDN reads a history in EDN. The file contains one map per line, or a single vector or list of
 // maps. Jepsen's JSON files have the same structure.
-func readEDN(in *bufio.Reader, o ReadOptions, p *problems) (History, error) {
+func readEDN(in *bufio.Reader, o ReadOptions, p *format.Problems) (History, error) {
 	r := &jepsenReader{p: p, o: o}
-	s := &ednStream{parser: newEDNParser(in, MaxBytes), r: r}
-	s.parser.json = o.Format == FormatJepsenJSON
-	for s.next() {
-	}
+	format.Records(in, o.Format == FormatJepsenJSON, p, r.record)
 	return r.finish(), nil
-}
-
-// ednStream reads the maps of a file one by one.
-type ednStream struct {
-	parser    *ednParser
-	r         *jepsenReader
-	bracket   position // position of the vector or list that contains the maps
-	closing   int      // the expected closing bracket, or 0 outside the vector or list
-	afterward bool     // the closing bracket has been read
-}
-
-// next reads one form or bracket. It returns false at the end of the input, or if reading can't
-// continue.
-func (s *ednStream) next() bool {
-	b, at := s.parser.skipSpace(), s.parser.at
-	switch {
-	case s.parser.failed != nil:
-		s.r.p.add(s.parser.failed.at, "%s", s.parser.failed.text)
-		return false
-	case b == eof && s.closing != 0:
-		s.r.p.cut(s.bracket, "the file ends within the list of operations that begins here", s.r.o)
-		return false
-	case b == eof:
-		return false
-	case s.afterward:
-		s.r.p.add(at, "more after the list of operations, expected the end")
-		return false
-	case s.closing == 0 && (b == '[' || b == '('):
-		s.parser.next()
-		s.bracket, s.closing = at, map[int]int{'[': ']', '(': ')'}[b]
-		return true
-	case b == ')' || b == ']' || b == '}':
-		return s.close(b, at)
-	}
-	n, ok, err := s.parser.form()
-	switch {
-	case err == nil && ok:
-		s.r.record(n)
-	case err == nil: // only a discarded form before a bracket or the end
-	case err.end:
-		s.r.p.cut(err.at, err.text, s.r.o)
-		return false
-	default:
-		s.r.p.add(err.at, "%s", err.text)
-		s.parser.skipToMap()
-		return !err.stop
-	}
-	return true
-}
-
-func (s *ednStream) close(b int, at position) bool {
-	s.parser.next()
-	if b != s.closing {
-		s.r.p.add(at, "%q closes nothing", rune(b))
-		return true
-	}
-	s.closing, s.afterward = 0, true
-	return true
 }
 
 // WriteEDN writes h like Jepsen's history.edn: one map per line, ordered by time. Other tools can

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // Jepsen records events instead of operations. A process invokes an operation, which later
@@ -14,7 +16,7 @@ import (
 
 // jepsenEvent is one event of a client.
 type jepsenEvent struct {
-	at      position
+	at      format.Position
 	kind    string // invoke, ok, fail or info
 	process string
 	client  string
@@ -36,13 +38,13 @@ var jepsenKinds = []string{"invoke", "ok", "fail", "info"}
 
 // jepsenReader matches completions with invocations.
 type jepsenReader struct {
-	p      *problems
+	p      *format.Problems
 	o      ReadOptions
 	events []jepsenEvent
 	h      History
 
-	open  map[string]int      // by process: index of its pending operation
-	place map[string]position // by process: position of that invocation in the file
+	open  map[string]int             // by process: index of its pending operation
+	place map[string]format.Position // by process: position of that invocation in the file
 	keyed bool
 	count int64 // number of events that belong to an operation
 }
@@ -53,7 +55,7 @@ func (r *jepsenReader) finish() History {
 	if r.h.Untimed {
 		r.h.Nemesis = nil
 	}
-	r.open, r.place = make(map[string]int), make(map[string]position)
+	r.open, r.place = make(map[string]int), make(map[string]format.Position)
 	r.keyed = r.isKeyed()
 	for i := range r.events {
 		e := &r.events[i]
@@ -108,7 +110,7 @@ func (r *jepsenReader) splitKey(e *jepsenEvent) {
 		return
 	}
 	if e.kind == "invoke" || e.kind == "ok" {
-		r.p.add(e.at, ":value %s, expected [key value]", shorten(e.value.String(), 40))
+		r.p.Add(e.at, ":value %s, expected [key value]", shorten(e.value.String(), 40))
 	}
 }
 
@@ -131,8 +133,8 @@ func (r *jepsenReader) now(e *jepsenEvent) int64 {
 
 func (r *jepsenReader) invoke(e *jepsenEvent) {
 	if i, ok := r.open[e.process]; ok {
-		r.p.add(e.at, "process %s invokes :%s, but its :%s of line %d has not completed",
-			shorten(e.process, 40), shorten(e.f, 40), shorten(r.h.Ops[i].Op, 40), r.place[e.process].line)
+		r.p.Add(e.at, "process %s invokes :%s, but its :%s of line %d has not completed",
+			shorten(e.process, 40), shorten(e.f, 40), shorten(r.h.Ops[i].Op, 40), r.place[e.process].Line)
 	}
 	r.open[e.process], r.place[e.process] = len(r.h.Ops), e.at
 	r.h.Ops = append(r.h.Ops, Operation{Client: e.client, Op: e.f, Key: e.key, Input: e.value,
@@ -146,7 +148,7 @@ func (r *jepsenReader) complete(e *jepsenEvent) {
 			r.h.Skipped++
 			return
 		}
-		r.p.add(e.at, "process %s completes :%s as :%s without an invocation",
+		r.p.Add(e.at, "process %s completes :%s as :%s without an invocation",
 			shorten(e.process, 40), shorten(e.f, 40), e.kind)
 		return
 	}
@@ -158,13 +160,13 @@ func (r *jepsenReader) complete(e *jepsenEvent) {
 	}
 	switch {
 	case e.f != op.Op:
-		r.p.add(e.at, "process %s completes :%s, but line %d invokes :%s",
-			shorten(e.process, 40), shorten(e.f, 40), r.place[e.process].line, shorten(op.Op, 40))
+		r.p.Add(e.at, "process %s completes :%s, but line %d invokes :%s",
+			shorten(e.process, 40), shorten(e.f, 40), r.place[e.process].Line, shorten(op.Op, 40))
 	case e.hasKey && e.key != op.Key:
-		r.p.add(e.at, "process %s completes :%s of key %s, but line %d invokes it of key %s", shorten(e.process, 40),
-			shorten(e.f, 40), shorten(e.key, 40), r.place[e.process].line, shorten(op.Key, 40))
+		r.p.Add(e.at, "process %s completes :%s of key %s, but line %d invokes it of key %s", shorten(e.process, 40),
+			shorten(e.f, 40), shorten(e.key, 40), r.place[e.process].Line, shorten(op.Key, 40))
 	case op.Return < op.Call:
-		r.p.add(e.at, ":time %d, before the invocation of line %d at %d", e.time, r.place[e.process].line, op.Call)
+		r.p.Add(e.at, ":time %d, before the invocation of line %d at %d", e.time, r.place[e.process].Line, op.Call)
 	}
 	op.complete(e)
 }
@@ -201,123 +203,128 @@ func usualOutput(op *Operation, value Value) Value {
 }
 
 // record converts a map to an event. It counts the events of the nemesis as skipped.
-func (r *jepsenReader) record(n ednNode) {
-	for n.kind == ednTagged { // #jepsen.history.Op{...}
-		n = n.kids[0]
+func (r *jepsenReader) record(n format.Node) {
+	for n.Kind == format.Tagged { // #jepsen.history.Op{...}
+		n = n.Kids[0]
 	}
-	if n.kind == ednVector || n.kind == ednList {
-		for _, kid := range n.kids {
+	if n.Kind == format.Vector || n.Kind == format.List {
+		for _, kid := range n.Kids {
 			r.record(kid)
 		}
 		return
 	}
-	if n.kind != ednMap {
-		r.p.add(n.at, "%s, expected a map of an operation", shorten(n.textValue(), 40))
+	if n.Kind != format.Map {
+		r.p.Add(n.At, "%s, expected a map of an operation", shorten(formText(&n), 40))
 		return
 	}
-	fieldName := ednKeyword
+	fieldName := format.Keyword
 	if r.o.Format == FormatJepsenJSON {
-		fieldName = ednString
+		fieldName = format.String
 	}
-	e := jepsenEvent{at: n.at}
-	fields := make(map[string]*ednNode, len(n.kids)/2)
-	for i := 0; i+1 < len(n.kids); i += 2 {
-		name := &n.kids[i]
-		if name.kind != fieldName {
+	fields := make(map[string]*format.Node, len(n.Kids)/2)
+	for i := 0; i+1 < len(n.Kids); i += 2 {
+		name := &n.Kids[i]
+		if name.Kind != fieldName {
 			continue
 		}
-		if fields[name.text] != nil {
-			r.p.add(name.at, ":%s for the second time", shorten(name.text, 40))
+		if fields[name.Text] != nil {
+			r.p.Add(name.At, ":%s for the second time", shorten(name.Text, 40))
 		}
-		fields[name.text] = &n.kids[i+1]
+		fields[name.Text] = &n.Kids[i+1]
 	}
-	if process := fields["process"]; process != nil && process.name() == "nemesis" {
+	if process := fields["process"]; process != nil && process.Name() == "nemesis" {
 		r.h.Skipped++
 		r.nemesis(fields)
 		return
 	}
-	known := len(r.p.list) + r.p.more
-	e.fill(fields, func(at position, text string) { r.p.add(at, "%s", text) })
-	if len(r.p.list)+r.p.more == known {
+	r.event(fields, n.At)
+}
+
+// event adds the event of a client, unless its fields have problems.
+func (r *jepsenReader) event(fields map[string]*format.Node, at format.Position) {
+	e := jepsenEvent{at: at}
+	known := r.p.Count()
+	e.fill(fields, func(at format.Position, text string) { r.p.Add(at, "%s", text) })
+	if r.p.Count() == known {
 		r.events = append(r.events, e)
 	}
 }
 
 // nemesis records an event of the nemesis if its time is known.
-func (r *jepsenReader) nemesis(fields map[string]*ednNode) {
+func (r *jepsenReader) nemesis(fields map[string]*format.Node) {
 	f, at := fields["f"], fields["time"]
-	if f == nil || f.name() == "" || at == nil || at.kind != ednInt {
+	if f == nil || f.Name() == "" || at == nil || at.Kind != format.Int {
 		return
 	}
-	text := f.name()
-	if n := fields["value"]; n != nil && n.kind != ednNil && n.depth() <= maxEDNValue {
-		text += " " + n.textValue()
+	text := f.Name()
+	if n := fields["value"]; n != nil && n.Kind != format.Nil && n.Depth() <= maxEDNValue {
+		text += " " + formText(n)
 	}
-	r.h.Nemesis = append(r.h.Nemesis, NemesisEvent{at.num, text})
+	r.h.Nemesis = append(r.h.Nemesis, NemesisEvent{at.Num, text})
 }
 
 // fill sets the fields of the event from those of a map.
-func (e *jepsenEvent) fill(fields map[string]*ednNode, problem func(at position, text string)) {
-	need := func(name string) *ednNode {
+func (e *jepsenEvent) fill(fields map[string]*format.Node, problem func(at format.Position, text string)) {
+	need := func(name string) *format.Node {
 		n := fields[name]
 		if n == nil {
 			problem(e.at, "no :"+name+" in the map")
-			return &ednNode{at: e.at}
+			return &format.Node{At: e.at}
 		}
 		return n
 	}
-	process := need("process").value()
+	process := formValue(need("process"))
 	e.process = process.String()
 	e.client = keyText(process)
-	if n := fields["client"]; n != nil && n.kind == ednString && n.text != "" {
-		e.client = n.text
+	if n := fields["client"]; n != nil && n.Kind == format.String && n.Text != "" {
+		e.client = n.Text
 	}
 	if n := need("type"); fields["type"] != nil {
-		e.kind = strings.ToLower(strings.TrimPrefix(n.name(), ":"))
+		e.kind = strings.ToLower(strings.TrimPrefix(n.Name(), ":"))
 		if !slices.Contains(jepsenKinds, e.kind) {
-			problem(n.at, fmt.Sprintf(":type %s, the nearest is :%s; expected :invoke, :ok, :fail or :info",
-				shorten(n.textValue(), 40), nearest(e.kind, jepsenKinds)))
+			problem(n.At, fmt.Sprintf(":type %s, the nearest is :%s; expected :invoke, :ok, :fail or :info",
+				shorten(formText(n), 40), nearest(e.kind, jepsenKinds)))
 		}
 	}
 	if n := need("f"); fields["f"] != nil {
-		if e.f = n.name(); e.f == "" {
-			problem(n.at, ":f "+shorten(n.textValue(), 40)+", expected what was asked, as a keyword")
+		if e.f = n.Name(); e.f == "" {
+			problem(n.At, ":f "+shorten(formText(n), 40)+", expected what was asked, as a keyword")
 		}
 	}
 	e.fillNumbers(fields, problem)
 	for _, name := range []string{"value", "output"} {
-		if n := fields[name]; n != nil && n.depth() > maxEDNValue {
-			problem(n.at, fmt.Sprintf(":%s nested deeper than %d", name, maxEDNValue))
+		if n := fields[name]; n != nil && n.Depth() > maxEDNValue {
+			problem(n.At, fmt.Sprintf(":%s nested deeper than %d", name, maxEDNValue))
 			return
 		}
 	}
 	if n := fields["value"]; n != nil {
-		e.value = n.pairValue()
+		e.value = pairValue(n)
 	}
 	if n := fields["output"]; n != nil {
-		e.output, e.hasOutput = n.value(), true
+		e.output, e.hasOutput = formValue(n), true
 	}
-	if n := fields["node"]; n != nil && n.kind != ednNil {
-		e.node = keyText(n.value())
+	if n := fields["node"]; n != nil && n.Kind != format.Nil {
+		e.node = keyText(formValue(n))
 	}
-	if n := fields["error"]; n != nil && n.kind != ednNil {
-		e.err = keyText(n.value())
+	if n := fields["error"]; n != nil && n.Kind != format.Nil {
+		e.err = keyText(formValue(n))
 	}
-	if n := fields["key"]; n != nil && n.kind != ednNil {
-		e.key, e.hasKey = keyText(n.value()), true
+	if n := fields["key"]; n != nil && n.Kind != format.Nil {
+		e.key, e.hasKey = keyText(formValue(n)), true
 	}
 }
 
-func (e *jepsenEvent) fillNumbers(fields map[string]*ednNode, problem func(at position, text string)) {
-	if n := fields["time"]; n != nil && n.kind != ednNil {
-		at, ok := wholeNumber(n.value())
+func (e *jepsenEvent) fillNumbers(fields map[string]*format.Node, problem func(at format.Position, text string)) {
+	if n := fields["time"]; n != nil && n.Kind != format.Nil {
+		at, ok := wholeNumber(formValue(n))
 		if !ok {
-			problem(n.at, ":time "+shorten(n.textValue(), 40)+", expected nanoseconds as a whole number")
+			problem(n.At, ":time "+shorten(formText(n), 40)+", expected nanoseconds as a whole number")
 		}
 		e.time, e.hasTime = at, true
 	}
-	if n := fields["index"]; n != nil && n.kind == ednInt && n.num >= 0 {
-		e.index = uint64(n.num)
+	if n := fields["index"]; n != nil && n.Kind == format.Int && n.Num >= 0 {
+		e.index = uint64(n.Num)
 	}
 }
 
@@ -332,27 +339,6 @@ func wholeNumber(v Value) (n int64, ok bool) {
 	}
 	f, err := strconv.ParseFloat(v.text, 64)
 	return int64(f), err == nil && v.kind == KindOther && f == math.Trunc(f) && math.Abs(f) < 1<<63
-}
-
-// textValue returns the form as text.
-func (n *ednNode) textValue() string { return n.value().String() }
-
-// name returns the form as a name. The forms :read, "read" and read are the same.
-func (n *ednNode) name() string {
-	switch n.kind {
-	case ednKeyword, ednString, ednAtom:
-		return n.text
-	}
-	return ""
-}
-
-// pairValue returns the form as a value. Tuples of jepsen.independent become pairs, even if they
-// are tagged.
-func (n *ednNode) pairValue() Value {
-	if n.kind == ednTagged && strings.HasSuffix(strings.ToLower(n.text), "tuple") {
-		return n.kids[0].value()
-	}
-	return n.value()
 }
 
 // processNumber returns the client's name as a process number, if it is one.

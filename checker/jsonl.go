@@ -4,13 +4,13 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // jsonVersion is the version of the format, which the header has in its field "history".
@@ -135,9 +135,9 @@ func (v Value) appendJSON(b []byte) []byte {
 }
 
 // readJSONL reads JSON lines one by one.
-func readJSONL(in *bufio.Reader, o ReadOptions, p *problems) (History, error) {
+func readJSONL(in *bufio.Reader, o ReadOptions, p *format.Problems) (History, error) {
 	r := &jsonReader{p: p, o: o, announced: -1}
-	err := lines(in, p, MaxBytes, func(text []byte, number int, ended bool) bool {
+	err := format.Lines(in, p, MaxBytes, func(text []byte, number int, ended bool) bool {
 		r.line(text, number, ended)
 		return true
 	})
@@ -154,94 +154,83 @@ func (r *jsonReader) checkNumber(n int) {
 	}
 	what := fmt.Sprintf("the header announces %s, the file has %d", count(r.announced, "operation"), n)
 	if n < r.announced {
-		r.p.cut(r.headerAt, what, r.o)
+		r.p.Cut(r.headerAt, what)
 	} else {
-		r.p.add(r.headerAt, "%s", what)
+		r.p.Add(r.headerAt, "%s", what)
 	}
 }
 
 type jsonReader struct {
 	h         History
-	p         *problems
+	p         *format.Problems
 	o         ReadOptions
 	seen      bool // a line that is not blank has been read
 	broken    int  // number of lines with problems
 	announced int  // number of operations according to the header, -1 if unknown
-	headerAt  position
-}
-
-// field is one member of a JSON object.
-type field struct {
-	name     string
-	at       position // of the value
-	value    Value
-	isObject bool
-	meta     map[string]string // the value, if it is an object that contains only texts
+	headerAt  format.Position
 }
 
 func (r *jsonReader) line(text []byte, number int, ended bool) {
 	if len(bytes.TrimSpace(text)) == 0 {
 		return
 	}
-	s := &jsonScanner{text: text, number: number, dec: json.NewDecoder(bytes.NewReader(text))}
-	s.dec.UseNumber()
-	fields, err := s.object()
+	fields, err := format.JSONObject(text, number)
 	first := !r.seen
 	r.seen = true
 	switch {
-	case err == nil && first && slices.ContainsFunc(fields, func(f field) bool { return f.name == "history" }):
-		r.header(fields, position{number, 1})
-	case err == nil && slices.ContainsFunc(fields, func(f field) bool { return f.name == "nemesis" }):
+	case err == nil && first && slices.ContainsFunc(fields, func(f format.Field) bool { return f.Name == "history" }):
+		r.header(fields, format.At(number, 1))
+	case err == nil && slices.ContainsFunc(fields, func(f format.Field) bool { return f.Name == "nemesis" }):
 		r.nemesis(fields)
 	case err == nil:
-		r.operation(fields, position{number, 1})
-	case err.end && !ended:
-		r.p.cut(err.at, err.text, r.o)
+		r.operation(fields, format.At(number, 1))
+	case err.End && !ended:
+		r.p.Cut(err.At, err.Text)
 		if !r.o.AllowTruncated {
 			r.broken++
 		}
 	default:
-		r.p.add(err.at, "%s", err.text)
+		r.p.Add(err.At, "%s", err.Text)
 		r.broken++
 	}
 }
 
 // nemesis reads an event of the nemesis.
-func (r *jsonReader) nemesis(fields []field) {
+func (r *jsonReader) nemesis(fields []format.Field) {
 	var e NemesisEvent
 	for _, f := range fields {
-		text, isText := f.value.Text()
-		at, isInt := f.value.Int()
+		text, isText := formValue(&f.Value).Text()
+		at, isInt := formValue(&f.Value).Int()
 		switch {
-		case f.name == "nemesis" && isText:
+		case f.Name == "nemesis" && isText:
 			e.Text = text
-		case f.name == "at" && isInt:
+		case f.Name == "at" && isInt:
 			e.At = at
 		default:
-			r.p.add(f.at, "%s in an event of the nemesis: expected nemesis as a text and at in nanoseconds", f.name)
+			r.p.Add(f.At, "%s in an event of the nemesis: expected nemesis as a text and at in nanoseconds", f.Name)
 		}
 	}
 	r.h.Nemesis = append(r.h.Nemesis, e)
 }
 
-func (r *jsonReader) header(fields []field, at position) {
+func (r *jsonReader) header(fields []format.Field, at format.Position) {
 	r.headerAt = at
 	for _, f := range fields {
-		n, isInt := f.value.Int()
+		n, isInt := formValue(&f.Value).Int()
 		switch {
-		case f.name == "history" && n == jsonVersion:
-		case f.name == "history":
-			r.p.add(f.at, "history: %s, expected the version %d", f.value, jsonVersion)
-		case f.name == "operations" && isInt && n >= 0 && n <= MaxBytes:
+		case f.Name == "history" && n == jsonVersion:
+		case f.Name == "history":
+			r.p.Add(f.At, "history: %s, expected the version %d", formValue(&f.Value), jsonVersion)
+		case f.Name == "operations" && isInt && n >= 0 && n <= MaxBytes:
 			r.announced = int(n)
-		case f.name == "skipped" && isInt && n >= 0 && n <= MaxBytes:
+		case f.Name == "skipped" && isInt && n >= 0 && n <= MaxBytes:
 			r.h.Skipped = int(n)
-		case f.name == "untimed" && f.value.Kind() == KindBool:
-			r.h.Untimed, _ = f.value.Bool()
-		case f.name == "meta" && f.meta != nil:
-			r.h.Meta = f.meta
+		case f.Name == "untimed" && formValue(&f.Value).Kind() == KindBool:
+			r.h.Untimed, _ = formValue(&f.Value).Bool()
+		case f.Name == "meta" && f.Meta != nil:
+			r.h.Meta = f.Meta
 		default:
-			r.p.add(f.at, "%s in the header: expected history, operations and skipped as whole numbers, untimed as true or false, meta as an object of texts", f.name)
+			r.p.Add(f.At, "%s in the header: expected history, operations and skipped as whole numbers, untimed as true or false, meta as an object of texts", f.Name)
 		}
 	}
 }
@@ -249,28 +238,28 @@ func (r *jsonReader) header(fields []field, at position) {
 var operationFields = []string{"client", "op", "key", "input", "output", "call", "return", "outcome", "node", "error", "call_event", "return_event"}
 
 // operation converts the fields of a line to an operation.
-func (r *jsonReader) operation(fields []field, at position) {
+func (r *jsonReader) operation(fields []format.Field, at format.Position) {
 	op := Operation{Return: Never}
-	known := len(r.p.list) + r.p.more
+	known := r.p.Count()
 	has := make(map[string]bool, len(fields))
 	for _, f := range fields {
-		has[f.name] = true
+		has[f.Name] = true
 		if what := op.set(f); what != "" {
-			r.p.add(f.at, "%s: %s", f.name, what)
+			r.p.Add(f.At, "%s: %s", f.Name, what)
 		}
 	}
 	for _, name := range []string{"client", "op", "call", "outcome"} {
 		if !has[name] {
-			r.p.add(at, "no field %q", name)
+			r.p.Add(at, "no field %q", name)
 		}
 	}
 	if has["outcome"] && !has["return"] && op.Outcome != OutcomeUnknown {
-		r.p.add(at, "no field %q, expected one with outcome %s", "return", op.Outcome)
+		r.p.Add(at, "no field %q, expected one with outcome %s", "return", op.Outcome)
 	}
 	if op.Return < op.Call {
-		r.p.add(at, "returns at %d, before its call at %d", op.Return, op.Call)
+		r.p.Add(at, "returns at %d, before its call at %d", op.Return, op.Call)
 	}
-	if len(r.p.list)+r.p.more > known {
+	if r.p.Count() > known {
 		r.broken++
 		return
 	}
@@ -278,21 +267,22 @@ func (r *jsonReader) operation(fields []field, at position) {
 }
 
 // set sets a field of the operation. It returns what is wrong with the value, or "".
-func (op *Operation) set(f field) string {
-	if f.isObject {
+func (op *Operation) set(f format.Field) string {
+	if f.IsObject {
 		return `an object, expected null, true, false, a whole number, a text, a list or {"edn": text}`
 	}
-	text, isText := f.value.Text()
-	n, isInt := f.value.Int()
-	switch f.name {
+	value := formValue(&f.Value)
+	text, isText := value.Text()
+	n, isInt := value.Int()
+	switch f.Name {
 	case "client", "key":
-		if n, isInt := wholeNumber(f.value); isInt { // spreadsheets write 5.0
+		if n, isInt := wholeNumber(value); isInt { // spreadsheets write 5.0
 			text, isText = strconv.FormatInt(n, 10), true
 		}
-		if !isText || f.name == "client" && text == "" {
+		if !isText || f.Name == "client" && text == "" {
 			return "expected a text or a whole number"
 		}
-		if f.name == "key" {
+		if f.Name == "key" {
 			op.Key = text
 		} else {
 			op.Client = text
@@ -301,7 +291,7 @@ func (op *Operation) set(f field) string {
 		if !isText {
 			return "expected a text"
 		}
-		if f.name == "node" {
+		if f.Name == "node" {
 			op.Node = text
 		} else {
 			op.Error = text
@@ -311,14 +301,14 @@ func (op *Operation) set(f field) string {
 			return "expected what was asked, as a text"
 		}
 	case "input":
-		op.Input = f.value
+		op.Input = value
 	case "output":
-		op.Output = f.value
+		op.Output = value
 	case "call", "return":
-		if n, isInt = wholeNumber(f.value); !isInt {
+		if n, isInt = wholeNumber(value); !isInt {
 			return "expected nanoseconds as a whole number"
 		}
-		if f.name == "call" {
+		if f.Name == "call" {
 			op.Call = n
 		} else {
 			op.Return = n
@@ -333,175 +323,13 @@ func (op *Operation) set(f field) string {
 		if !isInt || n < 0 {
 			return "expected a whole number"
 		}
-		if f.name == "call_event" {
+		if f.Name == "call_event" {
 			op.CallEvent = uint64(n)
 		} else {
 			op.ReturnEvent = uint64(n)
 		}
 	default:
-		return fmt.Sprintf("no such field, the nearest is %q", nearest(f.name, operationFields))
+		return fmt.Sprintf("no such field, the nearest is %q", nearest(f.Name, operationFields))
 	}
 	return ""
-}
-
-// jsonProblem describes why a line can't be read.
-type jsonProblem struct {
-	at   position
-	text string
-	end  bool // the line ends too early
-}
-
-// jsonScanner reads the tokens of a line and tracks their positions.
-type jsonScanner struct {
-	text   []byte
-	number int // of the line
-	dec    *json.Decoder
-}
-
-// place returns the position of the next token.
-func (s *jsonScanner) place() position {
-	i := int(s.dec.InputOffset())
-	for i < len(s.text) && strings.IndexByte(" \t\r,:", s.text[i]) >= 0 {
-		i++
-	}
-	return position{s.number, i + 1}
-}
-
-func (s *jsonScanner) next() (json.Token, position, *jsonProblem) {
-	at := s.place()
-	token, err := s.dec.Token()
-	if err == nil {
-		return token, at, nil
-	}
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return nil, at, &jsonProblem{position{s.number, len(s.text) + 1}, "the line ends in the middle of an object", true}
-	}
-	return nil, at, &jsonProblem{at: at, text: "no JSON: " + err.Error()}
-}
-
-// object reads the only object of the line.
-func (s *jsonScanner) object() ([]field, *jsonProblem) {
-	if !utf8.Valid(s.text) {
-		return nil, &jsonProblem{at: position{s.number, 1}, text: "the line is not UTF-8"}
-	}
-	token, at, problem := s.next()
-	if problem != nil {
-		return nil, problem
-	}
-	if token != json.Delim('{') {
-		return nil, &jsonProblem{at: at, text: "expected an object: one operation per line"}
-	}
-	fields, problem := s.members()
-	if problem != nil {
-		return nil, problem
-	}
-	if at := s.place(); at.column <= len(s.text) {
-		return nil, &jsonProblem{at: at, text: "more after the object, expected the end of the line"}
-	}
-	return fields, nil
-}
-
-// members reads the fields of an object after its opening brace, up to the closing one.
-func (s *jsonScanner) members() ([]field, *jsonProblem) {
-	var fields []field
-	for {
-		token, at, problem := s.next()
-		if problem != nil {
-			return nil, problem
-		}
-		name, isName := token.(string)
-		if !isName {
-			return fields, nil // the closing brace: the decoder allows nothing else
-		}
-		if slices.ContainsFunc(fields, func(f field) bool { return f.name == name }) {
-			return nil, &jsonProblem{at: at, text: fmt.Sprintf("field %q for the second time", shorten(name, 40))}
-		}
-		f := field{name: name, at: s.place()}
-		if f.value, f.isObject, problem = s.value(&f, 0); problem != nil {
-			return nil, problem
-		}
-		fields = append(fields, f)
-	}
-}
-
-// value reads a value. An object is only a value if it has the form {"edn": text}. Other objects
-// are skipped, but f.meta keeps those that contain only texts.
-func (s *jsonScanner) value(f *field, depth int) (v Value, isObject bool, problem *jsonProblem) {
-	token, at, problem := s.next()
-	if problem != nil {
-		return Nil, false, problem
-	}
-	if depth > maxValue {
-		return Nil, false, &jsonProblem{at: at, text: fmt.Sprintf("nested deeper than %d", maxValue)}
-	}
-	switch t := token.(type) {
-	case nil:
-		return Nil, false, nil
-	case bool:
-		return Bool(t), false, nil
-	case string:
-		return String(t), false, nil
-	case json.Number:
-		if n, err := t.Int64(); err == nil {
-			return Int(n), false, nil
-		}
-		return other(t.String()), false, nil
-	case json.Delim:
-		if t == '[' {
-			return s.list(f, depth)
-		}
-	}
-	return s.ednObject(f, depth)
-}
-
-func (s *jsonScanner) list(f *field, depth int) (v Value, isObject bool, problem *jsonProblem) {
-	var elems []Value
-	for s.dec.More() {
-		e, inner, problem := s.value(f, depth+1)
-		if problem != nil {
-			return Nil, false, problem
-		}
-		isObject = isObject || inner
-		elems = append(elems, e)
-	}
-	_, _, problem = s.next()
-	return List(elems...), isObject, problem
-}
-
-// ednObject reads an object after its opening brace. If it is {"edn": text}, ednObject returns the
-// value that the text describes.
-func (s *jsonScanner) ednObject(f *field, depth int) (v Value, isObject bool, problem *jsonProblem) {
-	meta := make(map[string]string)
-	textsOnly := true
-	var at position
-	for s.dec.More() {
-		name, _, problem := s.next()
-		if problem != nil {
-			return Nil, false, problem
-		}
-		at = s.place()
-		v, _, problem := s.value(&field{}, depth+1)
-		if problem != nil {
-			return Nil, false, problem
-		}
-		text, isText := v.Text()
-		textsOnly = textsOnly && isText
-		meta[fmt.Sprint(name)] = text
-	}
-	if _, _, problem := s.next(); problem != nil {
-		return Nil, false, problem
-	}
-	if text, ok := meta["edn"]; ok && len(meta) == 1 && textsOnly && f.name != "meta" {
-		p := newEDNParser(strings.NewReader(text), int64(len(text)))
-		p.maxDepth = maxValue - depth
-		n, err := p.single()
-		if err != nil {
-			return Nil, false, &jsonProblem{at: at, text: "edn: " + err.Error()}
-		}
-		return n.value(), false, nil
-	}
-	if textsOnly && depth == 0 {
-		f.meta = meta
-	}
-	return Nil, true, nil
 }

@@ -3,13 +3,15 @@ package checker
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // Format is a file format for histories.
@@ -49,14 +51,10 @@ func ParseFormat(name string) (Format, error) {
 // Limits of the readers, so that no input can exhaust the memory or the stack.
 const (
 	// MaxBytes is the maximum size of a history file.
-	MaxBytes = 256 << 20
-	maxLine  = 4 << 20 // maximum bytes in a line of JSON or of a log
-	maxNodes = 1 << 20 // maximum number of values in an EDN form
-	maxDepth = 100     // maximum nesting of EDN forms
-	maxValue = 60      // maximum nesting of values in JSON lines
+	MaxBytes = format.MaxBytes // 256 MiB
 	// EDN allows slightly deeper nesting than JSON lines, because WriteEDN wraps a value and its
 	// key in a list.
-	maxEDNValue = maxValue + 2
+	maxEDNValue = format.MaxValue + 2
 )
 
 // ReadOptions control how a history is read. The zero value reads any complete file of a known
@@ -144,14 +142,14 @@ func Read(r io.Reader, o ReadOptions) (History, error) {
 	if head, _ := in.Peek(len(byteOrderMark)); string(head) == byteOrderMark {
 		in.Discard(len(byteOrderMark))
 	}
-	p := &problems{name: o.Name}
+	p := &format.Problems{AllowTruncated: o.AllowTruncated}
 	if o.Format == FormatAuto {
 		o.Format = detect(in, p)
 	}
 	var h History
 	var err error
 	switch {
-	case len(p.list) > 0:
+	case len(p.List) > 0:
 	case o.Format == FormatJSONL:
 		h, err = readJSONL(in, o, p)
 	case o.Format == FormatEDN || o.Format == FormatJepsenJSON:
@@ -162,7 +160,7 @@ func Read(r io.Reader, o ReadOptions) (History, error) {
 		panic("checker: unknown format " + o.Format.String())
 	}
 	if err == nil {
-		err = p.err(o)
+		err = formatError(o.Name, p)
 	}
 	if err != nil {
 		return History{}, err
@@ -182,18 +180,18 @@ var foreignFiles = map[string]string{
 }
 
 // detect finds the format from the first bytes that are not white space.
-func detect(in *bufio.Reader, p *problems) Format {
+func detect(in *bufio.Reader, p *format.Problems) Format {
 	head, _ := in.Peek(1 << 16)
 	text := bytes.TrimLeft(head, " \t\r\n,")
 	for start, what := range foreignFiles { // order-free: at most one matches
 		if bytes.HasPrefix(head, []byte(start)) {
-			p.add(position{1, 1}, "the file is %s", what)
+			p.Add(format.At(1, 1), "the file is %s", what)
 			return FormatAuto
 		}
 	}
 	switch {
 	case len(text) == 0:
-		p.add(position{1, 1}, "the file is empty, expected a history")
+		p.Add(format.At(1, 1), "the file is empty, expected a history")
 		return FormatAuto
 	case isJepsenJSON(text):
 		return FormatJepsenJSON
@@ -201,7 +199,7 @@ func detect(in *bufio.Reader, p *problems) Format {
 		return FormatJSONL
 	case text[0] == '[' && bytes.HasPrefix(bytes.TrimLeft(text[1:], " \t\r\n"), []byte("{")) &&
 		opensString(bytes.TrimLeft(text[1:], " \t\r\n")[1:]):
-		p.add(position{1, 1}, "a JSON array, expected JSON lines, as jq -c '.[]' writes them")
+		p.Add(format.At(1, 1), "a JSON array, expected JSON lines, as jq -c '.[]' writes them")
 		return FormatAuto
 	case bytes.IndexByte([]byte("{[(;#^"), text[0]) >= 0:
 		return FormatEDN
@@ -213,7 +211,7 @@ func detect(in *bufio.Reader, p *problems) Format {
 // they are not the start of a history.
 func FormatOf(start []byte) Format {
 	start = bytes.TrimPrefix(start, []byte(byteOrderMark))
-	return detect(bufio.NewReaderSize(bytes.NewReader(start), 1<<16), &problems{})
+	return detect(bufio.NewReaderSize(bytes.NewReader(start), 1<<16), &format.Problems{})
 }
 
 // isJepsenJSON reports whether the text starts with a JSON object that has the fields of Jepsen's
@@ -247,94 +245,17 @@ func opensString(text []byte) bool {
 	return bytes.HasPrefix(bytes.TrimLeft(text, " \t\r\n"), []byte(`"`))
 }
 
-// position is a line and a column of a file. Both start at 1, and columns count bytes.
-type position struct{ line, column int }
-
-// problems collects the problems of a file.
-type problems struct {
-	name string
-	list []Problem
-	more int
-	cuts int // number of problems due to a missing end
-}
-
-func (p *problems) add(at position, format string, args ...any) {
-	if len(p.list) >= maxProblems {
-		p.more++
-		return
-	}
-	p.list = append(p.list, Problem{at.line, at.column, printable(fmt.Sprintf(format, args...))})
-}
-
-// cut adds a problem for a file that ends in the middle of a form, unless truncated files are
-// allowed.
-func (p *problems) cut(at position, what string, o ReadOptions) {
-	if o.AllowTruncated {
-		return
-	}
-	p.cuts++
-	p.add(at, "%s", what)
-}
-
-// err returns the collected problems, ordered by position, or nil.
-func (p *problems) err(o ReadOptions) error {
-	if len(p.list) == 0 {
+// formatError returns the problems of a file, ordered by position, or nil.
+func formatError(name string, p *format.Problems) error {
+	if p.Count() == 0 {
 		return nil
 	}
-	slices.SortStableFunc(p.list, func(a, b Problem) int {
-		return position{a.Line, a.Column}.compare(position{b.Line, b.Column})
+	e := &FormatError{Name: name, More: p.More, Truncated: p.Cuts == p.Count()}
+	for _, found := range p.List {
+		e.Problems = append(e.Problems, Problem{found.At.Line, found.At.Column, found.Text})
+	}
+	slices.SortStableFunc(e.Problems, func(a, b Problem) int {
+		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
-	return &FormatError{Name: p.name, Problems: p.list, More: p.more,
-		Truncated: p.cuts == len(p.list)+p.more}
-}
-
-func (p position) compare(q position) int {
-	if p.line != q.line {
-		return p.line - q.line
-	}
-	return p.column - q.column
-}
-
-// errTooLong is the error for a file longer than MaxBytes.
-var errTooLong = errors.New("the file is longer than 256 MiB")
-
-// lines calls each for every line of in, until it returns false. The line is passed without its line
-// break; ended reports whether it had one. Lines that are too long are reported as problems, and so
-// is an input longer than most bytes.
-func lines(in *bufio.Reader, p *problems, most int, each func(line []byte, number int, ended bool) bool) error {
-	var long []byte
-	total, number := 0, 1
-	for {
-		part, err := in.ReadSlice('\n')
-		total += len(part)
-		if total > most {
-			p.add(position{number, 1}, "%s", errTooLong)
-			return nil
-		}
-		if len(long)+len(part) > maxLine {
-			p.add(position{number, 1}, "the line is longer than 4 MiB")
-			return nil
-		}
-		if err == bufio.ErrBufferFull {
-			long = append(long, part...)
-			continue
-		}
-		if err != nil && err != io.EOF {
-			return err
-		}
-		if len(long) > 0 {
-			part = append(long, part...)
-			long = long[:0]
-		}
-		if len(part) > 0 {
-			line, ended := bytes.CutSuffix(part, []byte("\n"))
-			if !each(bytes.TrimSuffix(line, []byte("\r")), number, ended) {
-				return nil
-			}
-		}
-		if err == io.EOF {
-			return nil
-		}
-		number++
-	}
+	return e
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // TestRealShapes reads files in the formats that Jepsen, Knossos and similar tools write.
@@ -268,11 +270,11 @@ func TestReadErrors(t *testing.T) {
 			t.Errorf("%q: %v", start, err)
 		}
 	}
-	long := `{"client":"` + strings.Repeat("a", maxLine)
+	long := `{"client":"` + strings.Repeat("a", format.MaxLine)
 	if _, err := Read(strings.NewReader(long), ReadOptions{}); err == nil || !strings.Contains(err.Error(), "longer than 4 MiB") {
 		t.Error(err)
 	}
-	many := "[" + strings.Repeat("1 ", maxNodes) + "]"
+	many := "[" + strings.Repeat("1 ", format.MaxNodes) + "]"
 	if _, err := ParseValue(many); err == nil || !strings.Contains(err.Error(), "more than 1048576 values") {
 		t.Error(err)
 	}

@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"io"
 	"math"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
 )
 
 // Read adds the operations of a history in JSON lines. The lines must be ordered by call, as
@@ -12,19 +14,19 @@ import (
 // invalid, it returns a [*FormatError]. If the context of the limits ends first, it returns the
 // context's error.
 func (s *Stream) Read(r io.Reader, o ReadOptions) error {
-	p := &problems{name: o.Name}
+	p := &format.Problems{AllowTruncated: o.AllowTruncated}
 	in := bufio.NewReaderSize(r, 1<<16)
 	if head, _ := in.Peek(len(byteOrderMark)); string(head) == byteOrderMark {
 		in.Discard(len(byteOrderMark))
 	}
 	lineReader := &jsonReader{p: p, o: o, announced: -1}
 	n, last := 0, int64(math.MinInt64)
-	err := lines(in, p, math.MaxInt, func(text []byte, number int, ended bool) bool {
+	err := format.Lines(in, p, math.MaxInt, func(text []byte, number int, ended bool) bool {
 		lineReader.line(text, number, ended)
 		s.untimed, s.nemesis = lineReader.h.Untimed, lineReader.h.Nemesis
 		for _, op := range lineReader.h.Ops {
 			if op.Call < last {
-				p.add(position{number, 1}, "called at %d, before the operation of the line above; expected lines ordered by call", op.Call)
+				p.Add(format.At(number, 1), "called at %d, before the operation of the line above; expected lines ordered by call", op.Call)
 				return false
 			}
 			n, last = n+1, op.Call
@@ -32,7 +34,7 @@ func (s *Stream) Read(r io.Reader, o ReadOptions) error {
 			s.Add(op)
 		}
 		lineReader.h.Ops = lineReader.h.Ops[:0]
-		return len(p.list) < maxProblems && !s.ended && !s.limits.canceled()
+		return len(p.List) < maxProblems && !s.ended && !s.limits.canceled()
 	})
 	if err == nil && !s.ended {
 		if s.limits.canceled() {
@@ -41,7 +43,7 @@ func (s *Stream) Read(r io.Reader, o ReadOptions) error {
 		lineReader.checkNumber(n)
 	}
 	if err == nil {
-		err = p.err(o)
+		err = formatError(o.Name, p)
 	}
 	return err
 }

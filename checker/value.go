@@ -2,11 +2,12 @@ package checker
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/orrery-sim/orrery/checker/internal/format"
+	"github.com/orrery-sim/orrery/internal/escape"
 )
 
 // Kind is the type of a [Value].
@@ -67,12 +68,11 @@ func other(canonical string) Value { return Value{kind: KindOther, text: canonic
 // ParseValue reads a value from EDN text, for example `7`, `"a"`, `[3 0]` or `:timed-out`. An error
 // names the column of the problem.
 func ParseValue(text string) (Value, error) {
-	p := newEDNParser(strings.NewReader(text), int64(len(text)))
-	n, err := p.single()
+	n, err := format.Parse(text)
 	if err != nil {
 		return Nil, err
 	}
-	return n.value(), nil
+	return formValue(&n), nil
 }
 
 // Kind returns the type of v.
@@ -106,16 +106,14 @@ func (v Value) Elems() (elems []Value, ok bool) {
 	if elems, ok := nested(v.text[1 : len(v.text)-1]); ok {
 		return elems, true
 	}
-	p := newEDNParser(strings.NewReader(v.text), int64(len(v.text)))
-	p.maxDepth, p.maxNodes = len(v.text), len(v.text)
-	n, err := p.single()
+	n, err := format.ParseUnlimited(v.text)
 	if err != nil {
 		// List or the EDN reader wrote this text, so it must be valid.
 		panic("checker: list value with broken text " + v.text)
 	}
-	elems = make([]Value, len(n.kids))
-	for i, kid := range n.kids {
-		elems[i] = kid.value()
+	elems = make([]Value, len(n.Kids))
+	for i, kid := range n.Kids {
+		elems[i] = formValue(&kid)
 	}
 	return elems, true
 }
@@ -232,34 +230,11 @@ func quoteEDN(s string) string {
 
 // printable replaces control characters by \u escapes, so that texts from a history can't break the
 // lines of a report.
-func printable(s string) string {
-	if strings.IndexFunc(s, isControl) < 0 {
-		return s
-	}
-	var b strings.Builder
-	for _, r := range s {
-		if isControl(r) {
-			fmt.Fprintf(&b, `\u%04x`, r)
-		} else {
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
+func printable(s string) string { return escape.Line(s) }
 
 func isControl(r rune) bool { return r < 0x20 || r == 0x7f }
 
-// shorten limits a text to n characters. A shortened text ends in "..".
-func shorten(s string, n int) string {
-	if utf8.RuneCountInString(s) <= n {
-		return s
-	}
-	if n < 3 {
-		return "."
-	}
-	runes := []rune(s)
-	return string(runes[:n-2]) + ".."
-}
+func shorten(s string, n int) string { return format.Shorten(s, n) }
 
 // compareNatural compares names so that client 9 comes before client 10. Whole numbers come first,
 // sorted by size. All other names follow, sorted by bytes.

@@ -1,13 +1,14 @@
-package checker
+package format
 
 import (
 	"bufio"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/orrery-sim/orrery/internal/escape"
 )
 
 // This file contains a parser for EDN (https://github.com/edn-format/edn) as Jepsen and Clojure
@@ -15,53 +16,54 @@ import (
 // class names. It records the position of every form, continues after errors, and limits the
 // nesting depth so that the stack can't overflow.
 
-// ednKind is the type of a form.
-type ednKind uint8
+// Kind is the type of a form.
+type Kind uint8
 
+// The kinds of forms.
 const (
-	ednNil ednKind = iota
-	ednBool
-	ednInt
-	ednString
-	ednKeyword
-	ednAtom // symbols, characters, floats, ratios and large integers, as written
-	ednList
-	ednVector
-	ednSet
-	ednMap    // the kids alternate between keys and values
-	ednTagged // text is the tag, and the only kid is the tagged form
+	Nil Kind = iota
+	Bool
+	Int
+	String
+	Keyword
+	Atom // symbols, characters, floats, ratios and large integers, as written
+	List
+	Vector
+	Set
+	Map    // the kids alternate between keys and values
+	Tagged // text is the tag, and the only kid is the tagged form
 )
 
-// ednNode is a form and its position.
-type ednNode struct {
-	kind ednKind
-	at   position
-	num  int64
-	text string
-	kids []ednNode
+// Node is a form and its position.
+type Node struct {
+	Kind Kind
+	At   Position
+	Num  int64
+	Text string
+	Kids []Node
 }
 
-// ednError describes a problem and its position.
-type ednError struct {
-	at   position
-	text string
-	end  bool // the input ends inside a form
+// Error describes a problem and its position.
+type Error struct {
+	At   Position
+	Text string
+	End  bool // the input ends inside a form
 	stop bool // reading can't continue
 }
 
 // Error returns the problem with its column but without a line number, for texts of a single line.
-func (e *ednError) Error() string { return fmt.Sprintf("column %d: %s", e.at.column, e.text) }
+func (e *Error) Error() string { return fmt.Sprintf("column %d: %s", e.At.Column, e.Text) }
 
 // ednParser reads forms one by one.
 type ednParser struct {
 	in        io.ByteScanner
-	at        position // position of the next byte
-	last      position // position of the previous byte, for unread
+	at        Position // position of the next byte
+	last      Position // position of the previous byte, for unread
 	remaining int64    // number of bytes that may still be read
 	nodes     int      // number of nodes in the current form
 	maxNodes  int      // maximum number of nodes in a form
 	maxDepth  int      // maximum nesting depth
-	failed    *ednError
+	failed    *Error
 
 	// json makes the parser read JSON: colons count as white space, as commas do, and null is nil.
 	json bool
@@ -73,7 +75,19 @@ func newEDNParser(r io.Reader, limit int64) *ednParser {
 	if !ok {
 		in = bufio.NewReader(r)
 	}
-	return &ednParser{in: in, at: position{1, 1}, remaining: limit, maxNodes: maxNodes, maxDepth: maxDepth}
+	return &ednParser{in: in, at: At(1, 1), remaining: limit, maxNodes: MaxNodes, maxDepth: maxDepth}
+}
+
+// Parse reads a text that consists of exactly one form.
+func Parse(text string) (Node, error) {
+	return newEDNParser(strings.NewReader(text), int64(len(text))).single()
+}
+
+// ParseUnlimited is like [Parse] without limits of size and nesting, for texts that the checker wrote itself.
+func ParseUnlimited(text string) (Node, error) {
+	p := newEDNParser(strings.NewReader(text), int64(len(text)))
+	p.maxDepth, p.maxNodes = len(text), len(text)
+	return p.single()
 }
 
 // eof is the result of peek and next at the end of the input.
@@ -86,16 +100,16 @@ func (p *ednParser) next() int {
 	case err == io.EOF:
 		return eof
 	case err != nil:
-		p.failed = &ednError{at: p.at, text: err.Error(), stop: true}
+		p.failed = &Error{At: p.at, Text: err.Error(), stop: true}
 		return eof
 	case p.remaining <= 0:
-		p.failed = &ednError{at: p.at, text: errTooLong.Error(), stop: true}
+		p.failed = &Error{At: p.at, Text: errTooLong.Error(), stop: true}
 		return eof
 	}
 	p.remaining--
 	p.last = p.at
-	if p.at.column++; b == '\n' {
-		p.at = position{p.at.line + 1, 1}
+	if p.at.Column++; b == '\n' {
+		p.at = At(p.at.Line+1, 1)
 	}
 	return int(b)
 }
@@ -118,11 +132,11 @@ func (p *ednParser) peek() int {
 
 // errorAt returns an error for this position. If reading the input has failed, it returns that
 // error instead.
-func (p *ednParser) errorAt(at position, format string, args ...any) *ednError {
+func (p *ednParser) errorAt(at Position, format string, args ...any) *Error {
 	if p.failed != nil {
 		return p.failed
 	}
-	return &ednError{at: at, text: fmt.Sprintf(format, args...)}
+	return &Error{At: at, Text: fmt.Sprintf(format, args...)}
 }
 
 func isSpace(b int) bool {
@@ -155,13 +169,13 @@ func (p *ednParser) skipSpace() int {
 
 // form reads one complete form. It returns ok = false at the end of the input or before a closing
 // bracket.
-func (p *ednParser) form() (n ednNode, ok bool, err *ednError) {
+func (p *ednParser) form() (n Node, ok bool, err *Error) {
 	p.nodes = 0
 	return p.nested(0)
 }
 
 // single reads an input that consists of exactly one form.
-func (p *ednParser) single() (ednNode, error) {
+func (p *ednParser) single() (Node, error) {
 	n, ok, err := p.form()
 	switch {
 	case err != nil:
@@ -175,7 +189,7 @@ func (p *ednParser) single() (ednNode, error) {
 	return n, nil
 }
 
-func (p *ednParser) nested(depth int) (n ednNode, ok bool, err *ednError) {
+func (p *ednParser) nested(depth int) (n Node, ok bool, err *Error) {
 	for {
 		b := p.skipSpace()
 		at := p.at
@@ -209,17 +223,17 @@ func (p *ednParser) nested(depth int) (n ednNode, ok bool, err *ednError) {
 }
 
 // plain reads the rest of a form whose first byte b has already been read.
-func (p *ednParser) plain(b int, at position, depth int) (ednNode, *ednError) {
+func (p *ednParser) plain(b int, at Position, depth int) (Node, *Error) {
 	switch b {
 	case '(':
-		return p.collection(ednList, ')', at, depth)
+		return p.collection(List, ')', at, depth)
 	case '[':
-		return p.collection(ednVector, ']', at, depth)
+		return p.collection(Vector, ']', at, depth)
 	case '{':
 		return p.mapping(at, depth)
 	case '"':
 		text, err := p.quoted(at, true)
-		return ednNode{kind: ednString, at: at, text: text}, err
+		return Node{Kind: String, At: at, Text: text}, err
 	case '\\':
 		return p.character(at)
 	}
@@ -228,11 +242,11 @@ func (p *ednParser) plain(b int, at position, depth int) (ednNode, *ednError) {
 }
 
 // dispatch reads the rest of a form that starts with #. It returns discarded = true for #_ forms.
-func (p *ednParser) dispatch(at position, depth int) (n ednNode, discarded bool, err *ednError) {
+func (p *ednParser) dispatch(at Position, depth int) (n Node, discarded bool, err *Error) {
 	switch b := p.peek(); {
 	case b == '{':
 		p.next()
-		n, err = p.collection(ednSet, '}', at, depth)
+		n, err = p.collection(Set, '}', at, depth)
 		return n, false, err
 	case b == '_':
 		p.next()
@@ -241,17 +255,17 @@ func (p *ednParser) dispatch(at position, depth int) (n ednNode, discarded bool,
 	case b == '"':
 		p.next()
 		text, err := p.quoted(at, false)
-		return ednNode{kind: ednAtom, at: at, text: "#" + quoteRaw(text)}, false, err
+		return Node{Kind: Atom, At: at, Text: "#" + quoteRaw(text)}, false, err
 	case b == '#':
 		p.next()
 		name, err := p.token(at) // ##NaN, ##Inf, ##-Inf
 		if err == nil && name == "" {
 			err = p.errorAt(at, "## without a name")
 		}
-		return ednNode{kind: ednAtom, at: at, text: "##" + name}, false, err
+		return Node{Kind: Atom, At: at, Text: "##" + name}, false, err
 	case isDelimiter(b):
 		if p.failed == nil && b == eof {
-			return n, false, &ednError{at: at, text: "the file ends after #", end: true}
+			return n, false, &Error{At: at, Text: "the file ends after #", End: true}
 		}
 		return n, false, p.errorAt(at, "# before %q, expected a tag", rune(b))
 	}
@@ -259,34 +273,34 @@ func (p *ednParser) dispatch(at position, depth int) (n ednNode, discarded bool,
 	if err != nil {
 		return n, false, err
 	}
-	kid, err := p.required(at, depth, "tag #"+shorten(tag, 40))
-	return ednNode{kind: ednTagged, at: at, text: tag, kids: []ednNode{kid}}, false, err
+	kid, err := p.required(at, depth, "tag #"+Shorten(tag, 40))
+	return Node{Kind: Tagged, At: at, Text: tag, Kids: []Node{kid}}, false, err
 }
 
 // required reads the form that must follow a tag, metadata or #_.
-func (p *ednParser) required(at position, depth int, what string) (ednNode, *ednError) {
+func (p *ednParser) required(at Position, depth int, what string) (Node, *Error) {
 	n, ok, err := p.nested(depth + 1)
 	if err == nil && !ok {
 		if p.peek() == eof && p.failed == nil {
-			return n, &ednError{at: at, text: "the file ends after " + what, end: true}
+			return n, &Error{At: at, Text: "the file ends after " + what, End: true}
 		}
 		err = p.errorAt(at, "nothing after %s, expected a form", what)
 	}
 	return n, err
 }
 
-var openers = map[ednKind]string{ednList: "(", ednVector: "[", ednSet: "#{", ednMap: "{"}
+var openers = map[Kind]string{List: "(", Vector: "[", Set: "#{", Map: "{"}
 
 // collection reads forms up to the closing bracket.
-func (p *ednParser) collection(kind ednKind, closing int, at position, depth int) (ednNode, *ednError) {
-	n := ednNode{kind: kind, at: at}
+func (p *ednParser) collection(kind Kind, closing int, at Position, depth int) (Node, *Error) {
+	n := Node{Kind: kind, At: at}
 	for {
 		kid, ok, err := p.nested(depth + 1)
 		if err != nil {
 			return n, err
 		}
 		if ok {
-			n.kids = append(n.kids, kid)
+			n.Kids = append(n.Kids, kid)
 			continue
 		}
 		end := p.at
@@ -294,23 +308,23 @@ func (p *ednParser) collection(kind ednKind, closing int, at position, depth int
 		case b == closing:
 			return n, nil
 		case b == eof && p.failed == nil:
-			return n, &ednError{at: at, text: "the file ends within the " + openers[kind] + " that begins here", end: true}
+			return n, &Error{At: at, Text: "the file ends within the " + openers[kind] + " that begins here", End: true}
 		default:
-			return n, p.errorAt(end, "%q closes the %s of %d:%d, expected %q", rune(b), openers[kind], at.line, at.column, rune(closing))
+			return n, p.errorAt(end, "%q closes the %s of %d:%d, expected %q", rune(b), openers[kind], at.Line, at.Column, rune(closing))
 		}
 	}
 }
 
-func (p *ednParser) mapping(at position, depth int) (ednNode, *ednError) {
-	n, err := p.collection(ednMap, '}', at, depth)
-	if err == nil && len(n.kids)%2 == 1 {
-		err = p.errorAt(n.kids[len(n.kids)-1].at, "the last key of the map has no value")
+func (p *ednParser) mapping(at Position, depth int) (Node, *Error) {
+	n, err := p.collection(Map, '}', at, depth)
+	if err == nil && len(n.Kids)%2 == 1 {
+		err = p.errorAt(n.Kids[len(n.Kids)-1].At, "the last key of the map has no value")
 	}
 	return n, err
 }
 
 // token reads up to the next delimiter.
-func (p *ednParser) token(at position) (string, *ednError) {
+func (p *ednParser) token(at Position) (string, *Error) {
 	var text []byte
 	for {
 		b := p.next()
@@ -337,27 +351,27 @@ func (p *ednParser) token(at position) (string, *ednError) {
 }
 
 // atom reads a number, a keyword or a symbol.
-func (p *ednParser) atom(at position) (ednNode, *ednError) {
+func (p *ednParser) atom(at Position) (Node, *Error) {
 	text, err := p.token(at)
-	n := ednNode{kind: ednAtom, at: at, text: text}
+	n := Node{Kind: Atom, At: at, Text: text}
 	switch {
 	case err != nil:
 		return n, err
 	case text == "":
 		return n, p.errorAt(at, "expected a value")
 	case text == "nil", p.json && text == "null":
-		n.kind, n.text = ednNil, ""
+		n.Kind, n.Text = Nil, ""
 	case text == "true" || text == "false":
-		n.kind, n.num = ednBool, int64(len("false")-len(text))
+		n.Kind, n.Num = Bool, int64(len("false")-len(text))
 	case text[0] == ':':
-		n.kind, n.text = ednKeyword, text[1:]
-		if n.text == "" {
+		n.Kind, n.Text = Keyword, text[1:]
+		if n.Text == "" {
 			return n, p.errorAt(at, "a keyword without a name")
 		}
 	default:
 		digits := strings.TrimRight(text, "N")
 		if i, err := strconv.ParseInt(digits, 10, 64); err == nil && len(text)-len(digits) <= 1 {
-			n.kind, n.num, n.text = ednInt, i, ""
+			n.Kind, n.Num, n.Text = Int, i, ""
 		}
 	}
 	return n, nil
@@ -365,24 +379,24 @@ func (p *ednParser) atom(at position) (ednNode, *ednError) {
 
 // character reads the rest of a character after its backslash: a bracket, or a name such as
 // newline.
-func (p *ednParser) character(at position) (ednNode, *ednError) {
+func (p *ednParser) character(at Position) (Node, *Error) {
 	first := p.next()
 	switch {
 	case first == eof && p.failed == nil:
-		return ednNode{}, &ednError{at: at, text: "the file ends after \\", end: true}
+		return Node{}, &Error{At: at, Text: "the file ends after \\", End: true}
 	case first == eof || isSpace(first):
-		return ednNode{}, p.errorAt(at, "\\ before white space, expected a character")
+		return Node{}, p.errorAt(at, "\\ before white space, expected a character")
 	case isDelimiter(first):
-		return ednNode{kind: ednAtom, at: at, text: `\` + string(rune(first))}, nil
+		return Node{Kind: Atom, At: at, Text: `\` + string(rune(first))}, nil
 	}
 	p.unread()
 	name, err := p.token(at)
-	return ednNode{kind: ednAtom, at: at, text: `\` + name}, err
+	return Node{Kind: Atom, At: at, Text: `\` + name}, err
 }
 
 // quoted reads a text up to its closing quote. If escapes is true, it replaces escape sequences.
 // Otherwise it copies them unchanged.
-func (p *ednParser) quoted(at position, escapes bool) (string, *ednError) {
+func (p *ednParser) quoted(at Position, escapes bool) (string, *Error) {
 	var text []byte
 	for {
 		here := p.at
@@ -391,7 +405,7 @@ func (p *ednParser) quoted(at position, escapes bool) (string, *ednError) {
 		case p.failed != nil:
 			return "", p.failed
 		case b == eof:
-			return "", &ednError{at: at, text: "the file ends within the text that begins here", end: true}
+			return "", &Error{At: at, Text: "the file ends within the text that begins here", End: true}
 		case b == '"':
 			if !utf8.Valid(text) {
 				return "", p.errorAt(at, "a text that is not UTF-8")
@@ -415,11 +429,11 @@ func (p *ednParser) quoted(at position, escapes bool) (string, *ednError) {
 }
 
 // escape reads an escape sequence after its backslash.
-func (p *ednParser) escape(at position) (rune, *ednError) {
+func (p *ednParser) escape(at Position) (rune, *Error) {
 	b := p.next()
 	switch {
 	case b == eof && p.failed == nil:
-		return 0, &ednError{at: at, text: "the file ends within an escape", end: true}
+		return 0, &Error{At: at, Text: "the file ends within an escape", End: true}
 	case b == 'u':
 		return p.hex(at)
 	case '0' <= b && b <= '7':
@@ -435,12 +449,12 @@ func (p *ednParser) escape(at position) (rune, *ednError) {
 	if i := strings.IndexByte(`tnrbf\"'/`, byte(b)); b != eof && i >= 0 {
 		return rune("\t\n\r\b\f\\\"'/"[i]), nil
 	}
-	return 0, p.errorAt(at, "unknown escape \\%s", printable(string(rune(b))))
+	return 0, p.errorAt(at, "unknown escape \\%s", escape.Line(string(rune(b))))
 }
 
 // hex reads the four digits of a \u escape. Java writes characters above U+FFFF as a pair of such
 // escapes.
-func (p *ednParser) hex(at position) (rune, *ednError) {
+func (p *ednParser) hex(at Position) (rune, *Error) {
 	r, err := p.fourDigits(at)
 	if err != nil || r < 0xd800 || r > 0xdbff {
 		return r, err
@@ -460,12 +474,12 @@ func (p *ednParser) hex(at position) (rune, *ednError) {
 	return (r-0xd800)<<10 + (low - 0xdc00) + 0x10000, err
 }
 
-func (p *ednParser) fourDigits(at position) (rune, *ednError) {
+func (p *ednParser) fourDigits(at Position) (rune, *Error) {
 	r := rune(0)
 	for range 4 {
 		b := p.next()
 		if b == eof && p.failed == nil {
-			return 0, &ednError{at: at, text: "the file ends within an escape", end: true}
+			return 0, &Error{At: at, Text: "the file ends within an escape", End: true}
 		}
 		d, err := strconv.ParseUint(string(rune(max(b, 0))), 16, 8)
 		if err != nil {
@@ -493,62 +507,23 @@ func (p *ednParser) skipToMap() {
 	}
 }
 
-// value converts any form to a Value.
-func (n *ednNode) value() Value {
-	switch n.kind {
-	case ednNil:
-		return Nil
-	case ednBool:
-		return Bool(n.num == 1)
-	case ednInt:
-		return Int(n.num)
-	case ednString:
-		return String(n.text)
-	case ednList, ednVector:
-		return List(n.values()...)
-	case ednSet:
-		return sortedSet(n.values())
-	default:
-		return other(n.canonical())
-	}
-}
-
-func (n *ednNode) values() []Value {
-	values := make([]Value, len(n.kids))
-	for i := range n.kids {
-		values[i] = n.kids[i].value()
-	}
-	return values
-}
-
-// canonical returns the text for a Value of KindOther. Forms with the same meaning get the same
-// text, as far as the rules of EDN define that.
-func (n *ednNode) canonical() string {
-	switch n.kind {
-	case ednKeyword:
-		return ":" + n.text
-	case ednTagged:
-		return "#" + n.text + " " + n.kids[0].value().String()
-	case ednMap:
-		entries := make([]string, 0, len(n.kids)/2)
-		for i := 0; i+1 < len(n.kids); i += 2 {
-			entries = append(entries, n.kids[i].value().String()+" "+n.kids[i+1].value().String())
-		}
-		slices.Sort(entries)
-		return "{" + strings.Join(entries, ", ") + "}"
-	default:
-		return n.text
-	}
-}
-
-// depth returns the nesting depth of n, which is 0 without kids.
-func (n *ednNode) depth() int {
+// Depth returns the nesting depth of n, which is 0 without kids.
+func (n *Node) Depth() int {
 	deepest := 0
-	for i := range n.kids {
-		deepest = max(deepest, 1+n.kids[i].depth())
+	for i := range n.Kids {
+		deepest = max(deepest, 1+n.Kids[i].Depth())
 	}
 	return deepest
 }
 
 // quoteRaw quotes a regular expression on one line. Its escapes stay unchanged.
-func quoteRaw(s string) string { return `"` + printable(s) + `"` }
+func quoteRaw(s string) string { return `"` + escape.Line(s) + `"` }
+
+// Name returns the form as a name. The forms :read, "read" and read are the same.
+func (n *Node) Name() string {
+	switch n.Kind {
+	case Keyword, String, Atom:
+		return n.Text
+	}
+	return ""
+}
