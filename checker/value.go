@@ -50,16 +50,18 @@ func Bool(b bool) Value {
 
 // List returns a sequence of values.
 func List(elems ...Value) Value {
-	var b strings.Builder
-	b.WriteByte('[')
+	b := append(make([]byte, 0, 512), '[') // most lists fit on the stack
 	for i, e := range elems {
 		if i > 0 {
-			b.WriteByte(' ')
+			b = append(b, ' ')
 		}
-		b.WriteString(e.String())
+		if e.kind == KindInt {
+			b = strconv.AppendInt(b, e.num, 10)
+		} else {
+			b = append(b, e.String()...)
+		}
 	}
-	b.WriteByte(']')
-	return Value{kind: KindList, text: b.String()}
+	return Value{kind: KindList, text: string(append(b, ']'))}
 }
 
 // other returns a value of KindOther with this EDN text.
@@ -68,6 +70,12 @@ func other(canonical string) Value { return Value{kind: KindOther, text: canonic
 // ParseValue reads a value from EDN text, for example `7`, `"a"`, `[3 0]` or `:timed-out`. An error
 // names the column of the problem.
 func ParseValue(text string) (Value, error) {
+	if text == "nil" {
+		return Nil, nil
+	}
+	if len(text) < format.MaxNodes && isIntegerList(text) {
+		return Value{kind: KindList, text: text}, nil
+	}
 	n, err := format.Parse(text)
 	if err != nil {
 		return Nil, err
@@ -100,10 +108,7 @@ func (v Value) Elems() (elems []Value, ok bool) {
 	if v.kind != KindList {
 		return nil, false
 	}
-	if elems, ok := integers(v.text[1 : len(v.text)-1]); ok {
-		return elems, true
-	}
-	if elems, ok := nested(v.text[1 : len(v.text)-1]); ok {
+	if elems, ok := plainElems(v.text[1 : len(v.text)-1]); ok {
 		return elems, true
 	}
 	n, err := format.ParseUnlimited(v.text)
@@ -114,62 +119,6 @@ func (v Value) Elems() (elems []Value, ok bool) {
 	elems = make([]Value, len(n.Kids))
 	for i, kid := range n.Kids {
 		elems[i] = formValue(&kid)
-	}
-	return elems, true
-}
-
-// integers returns the values in a text if they are all whole numbers. Most lists are, and this is
-// much faster than the EDN parser.
-func integers(text string) (elems []Value, ok bool) {
-	if text == "" {
-		return nil, true
-	}
-	elems = make([]Value, 0, 1+strings.Count(text, " "))
-	for word := range strings.SplitSeq(text, " ") {
-		n, err := strconv.ParseInt(word, 10, 64)
-		if err != nil {
-			return nil, false
-		}
-		elems = append(elems, Int(n))
-	}
-	return elems, true
-}
-
-// nested returns the values in a text if they are whole numbers, nil, keywords, lists and texts without
-// escapes. Transactions are such lists, and this is much faster than the EDN parser.
-func nested(text string) (elems []Value, ok bool) {
-	if strings.ContainsAny(text, `\#{(`) {
-		return nil, false
-	}
-	for text != "" {
-		end := 0
-		for depth := 0; end < len(text) && (depth > 0 || text[end] != ' '); end++ {
-			switch text[end] {
-			case '[':
-				depth++
-			case ']':
-				depth--
-			case '"':
-				end += 1 + strings.IndexByte(text[end+1:], '"')
-			}
-		}
-		word := text[:end]
-		n, err := strconv.ParseInt(word, 10, 64)
-		switch {
-		case err == nil:
-			elems = append(elems, Int(n))
-		case word == "nil":
-			elems = append(elems, Nil)
-		case word[0] == '[':
-			elems = append(elems, Value{kind: KindList, text: word})
-		case word[0] == '"':
-			elems = append(elems, String(word[1:end-1]))
-		case word[0] == ':':
-			elems = append(elems, other(word))
-		default:
-			return nil, false
-		}
-		text = text[min(end+1, len(text)):]
 	}
 	return elems, true
 }

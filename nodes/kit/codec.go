@@ -1,11 +1,11 @@
 package kit
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
 )
@@ -54,6 +54,9 @@ func (c *codec) flag(is bool) bool {
 func (c *codec) text(s string) string {
 	n := c.number(uint64(len(s)))
 	if !c.reads {
+		if cap(c.b)-len(c.b) < 2*len(s) {
+			c.b = slices.Grow(c.b, len(c.b)+2*len(s)) // append would copy a snapshot after each quarter
+		}
 		c.b = append(c.b, s...)
 		return s
 	}
@@ -112,8 +115,8 @@ func (c *codec) code(v reflect.Value) {
 			c.code(v.Index(i))
 		}
 	case reflect.Struct:
-		if x, ok := v.Addr().Interface().(*checker.Value); ok {
-			c.value(x)
+		if v.Type() == valueType {
+			c.value(v.Addr().Interface().(*checker.Value))
 			return
 		}
 		for i := range v.NumField() {
@@ -133,25 +136,35 @@ func (c *codec) code(v reflect.Value) {
 }
 
 func (c *codec) table(v reflect.Value) {
-	keys := v.MapKeys()
-	slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(a.String(), b.String()) })
-	n := int(c.number(uint64(len(keys))))
+	n := int(c.number(uint64(v.Len())))
+	key := reflect.New(v.Type().Key()).Elem()
 	if c.reads {
 		v.Set(reflect.MakeMapWithSize(v.Type(), n))
-	}
-	for i := range n {
-		key, elem := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
-		if !c.reads {
-			key.Set(keys[i])
-			elem.Set(v.MapIndex(keys[i]))
-		}
-		c.code(key)
-		c.code(elem)
-		if c.reads {
+		elem := reflect.New(v.Type().Elem()).Elem()
+		for range n {
+			elem.SetZero()
+			c.code(key)
+			c.code(elem)
 			v.SetMapIndex(key, elem)
 		}
+		return
+	}
+	names := make([]string, 0, n)
+	for entry := v.MapRange(); entry.Next(); {
+		key.SetIterKey(entry)
+		names = append(names, key.String())
+	}
+	slices.Sort(names)
+	elem := reflect.New(v.Type().Elem()).Elem()
+	for _, name := range names {
+		key.SetString(name)
+		elem.Set(v.MapIndex(key))
+		c.text(name)
+		c.code(elem)
 	}
 }
+
+var valueType = reflect.TypeFor[checker.Value]()
 
 // value writes an integer as such, and every other value as its text.
 func (c *codec) value(x *checker.Value) {
@@ -160,6 +173,11 @@ func (c *codec) value(x *checker.Value) {
 		if n = int64(c.number(uint64(n))); c.reads {
 			*x = checker.Int(n)
 		}
+		return
+	}
+	const encodedNil = "\x03nil"
+	if c.reads && bytes.HasPrefix(c.b, []byte(encodedNil)) {
+		*x, c.b = checker.Nil, c.b[len(encodedNil):]
 		return
 	}
 	text := c.text(x.String())
