@@ -75,22 +75,15 @@ func (r Result) misfit(m *Model, h *History, strange []string) Result {
 // transactional workloads: [[:r 1 nil] [:append 2 7]]. The operation is usually called txn. Tests
 // of older stores call it read or write.
 func isTransaction(argument Value) bool {
-	if argument.kind != KindList || !strings.HasPrefix(argument.text, "[[") {
-		return false
-	}
-	steps, _ := argument.Elems()
-	for _, step := range steps {
-		parts, _ := step.Elems()
-		if len(parts) != 3 || !slices.Contains(stepNames, keyText(parts[0])) {
-			return false
-		}
-	}
-	return true
+	steps, _ := decodeAccesses(argument)
+	return len(steps) > 0
 }
 
 var stepNames = []string{"r", "w", "append"}
 
 // hasTransactions reports whether the history contains a transaction.
 func hasTransactions(h *History) bool {
-	return slices.ContainsFunc(h.Ops, func(op Operation) bool { return isTransaction(op.Input) })
+	return slices.ContainsFunc(h.Ops, func(op Operation) bool {
+		return isTransaction(op.Input) || op.Op == "txn" && isTransaction(op.Output)
+	})
 }

@@ -88,11 +88,17 @@
 // :key.
 //
 //   - The :type is :invoke, :ok, :fail or :info.
-//   - The :value of an :ok is the answer, unless it repeats the argument.
+//   - The :value of an :ok is the answer, unless it repeats the argument. A write that completes with
+//     another value is an error. Its answer, if it has one, belongs in :output.
+//   - The order of the lines is the order of the events. Times are corrected to agree with it. Only
+//     after the comments of [WriteEDN] are events with the same time concurrent.
+//   - As in Elle, a transaction may leave out :f, :process and the nil of a read. If a file has no
+//     invocations, each transaction happens at its line.
 //   - [KeyRule] defines how keys are found.
 //   - Events of the process :nemesis are counted and skipped. But explanations mention the last one,
 //     if records have a :time.
-//   - If any record lacks :time, the history is untimed.
+//   - If any record lacks :time or has the time -1, the history is untimed. So it is if all times
+//     are equal, or if they go back by more than 100 ms.
 //   - The outcome is unknown after :info or without a completion. It is failed after :fail. But
 //     :fail with :output false means that the operation was refused.
 //   - Tags, metadata and other fields are ignored.
@@ -112,7 +118,6 @@
 // # Broken files
 //
 // Errors list up to twenty problems with file, line and column. A file that ends in the middle of a
-// form is an error unless [ReadOptions] allow it. The readers also reject files above 256 MiB,
-// lines above 4 MiB, values nested deeper than 60, EDN forms nested deeper than 100, and EDN forms
-// with more than 1,048,576 values.
+// form is an error unless [ReadOptions] allow it. docs/files.md lists the accepted encodings,
+// and the limits of size and nesting.
 package checker

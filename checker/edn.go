@@ -15,7 +15,8 @@ import (
 // readEDN reads a history in EDN. The file contains one map per line, or a single vector or list of
 // maps. Jepsen's JSON files have the same structure.
 func readEDN(in *bufio.Reader, o ReadOptions, p *format.Problems) (History, error) {
-	r := &jepsenReader{p: p, o: o}
+	head, _ := in.Peek(1 << 10)
+	r := &jepsenReader{p: p, o: o, own: ownComment.Match(head)}
 	format.Records(in, o.Format == FormatJepsenJSON, p, r.record)
 	return r.finish(), nil
 }
@@ -43,9 +44,13 @@ func WriteEDN(w io.Writer, h History) error {
 		fmt.Fprintf(out, "; %s %s\n", quoteEDN(name), quoteEDN(h.Meta[name]))
 	}
 	e := newEDNWriter(&h)
+	events := e.events()
+	if len(names) == 0 && !h.Untimed && needsExactTimes(events) {
+		fmt.Fprintln(out, exactTimes)
+	}
 	faults := slices.Clone(h.Nemesis)
 	slices.SortStableFunc(faults, func(a, b NemesisEvent) int { return cmp.Compare(a.At, b.At) })
-	for _, event := range e.events() {
+	for _, event := range events {
 		for ; len(faults) > 0 && faults[0].At <= event.at; faults = faults[1:] {
 			fmt.Fprintln(out, faults[0].edn())
 		}
@@ -226,10 +231,10 @@ func completion(op *Operation) (kind string, value, output Value, hasOutput bool
 	case refusable(op.Op) && isBool && !done:
 		return "fail", op.Input, op.Output, true
 	case answers(op.Op):
-		return "ok", op.Output, Nil, false
+		return "ok", op.Output, Nil, op.Output.IsNil() && isTransaction(op.Input)
 	}
 	value = op.Input
-	if !op.Output.IsNil() && !isBool {
+	if !op.Output.IsNil() && !isBool && !repeatsArgument(op.Op) {
 		value = op.Output
 	}
 	return "ok", value, op.Output, usualOutput(op, value) != op.Output

@@ -122,6 +122,9 @@ func (i Isolation) Check(h History, limits Limits) Result {
 		if j.verdict == OK {
 			res.Holds = append(res.Holds, level.String())
 		}
+		if level == StrictSerializable && j.verdict == Violated && i.Level == Serializable && res.Verdict == OK {
+			res.Hint = "the history is serializable, but not strictly serializable: " + t.explain(j).Why
+		}
 		if level == i.Level {
 			res.Verdict, res.Reason = j.verdict, j.reason
 			if j.verdict == Violated && !limits.VerdictOnly {
@@ -143,7 +146,7 @@ type judgement struct {
 
 // faultLevels contains, for each anomaly of a single read, the weakest level that forbids it.
 var faultLevels = map[string]Level{
-	duplicateElement: ReadUncommitted, incompatibleOrder: ReadUncommitted, garbageRead: ReadCommitted,
+	foreignAnswer: ReadUncommitted, duplicateElement: ReadUncommitted, incompatibleOrder: ReadUncommitted, garbageRead: ReadCommitted,
 	abortedRead: ReadCommitted, intermediateRead: ReadCommitted, futureRead: ReadCommitted, internalRead: CutIsolation,
 }
 
@@ -163,8 +166,9 @@ func (t *txnHistory) judge(i Isolation, limits Limits) judgement {
 	if sessions {
 		t.addSessions(g)
 	}
+	complete := true
 	if i.Level >= ReadCommitted && (i.Level < Prefix || t.hasRegisters()) { // lists show the order of writes
-		t.addSeen(g, i.Level, sessions)
+		complete = t.addSeen(g, i.Level, sessions)
 	}
 	rule := anyCycle
 	switch i.Level {
@@ -180,8 +184,17 @@ func (t *txnHistory) judge(i Isolation, limits Limits) judgement {
 		g = t.addRealTime(g)
 	}
 	j := judgement{steps: len(g)}
-	if j.cycle = g.cycle(rule); j.cycle != nil {
+	j.cycle = g.cycle(rule)
+	if j.cycle == nil && i.Level < CutIsolation && t.hasRegisters() { // above, an internal inconsistency shows it
+		t.addOverwrites(g)
+		j.cycle = g.cycle(onlyWrites)
+	}
+	if j.cycle != nil {
 		j.verdict = Violated
+		return j
+	}
+	if i.Level == Causal && !complete {
+		j.reason = "the history has too many sessions and transactions to follow what each had seen"
 		return j
 	}
 	if j.verdict = OK; i.Level >= Prefix {
@@ -211,15 +224,16 @@ func (t *txnHistory) twoVersions() *txnFault {
 //   - ReadAtomic: all transactions that it reads from and, if sessions count, those earlier in its
 //     session.
 //   - Causal and stronger levels: also everything that these transactions had seen.
-func (t *txnHistory) addSeen(g txnGraph, level Level, sessions bool) {
+//
+// It reports false if the history is too large for that.
+func (t *txnHistory) addSeen(g txnGraph, level Level, sessions bool) bool {
 	add := func(reader int, r txnRead, seen int) {
 		if seen != r.writer && seen != reader {
 			g.add(seen, txnEdge{to: int32(r.writer), kind: edgeSeen, key: t.byKey[r.key], by: int32(reader)})
 		}
 	}
 	if level >= Causal {
-		t.addCausal(sessions, add)
-		return
+		return t.addCausal(sessions, add)
 	}
 	writes := func(i int, key string) bool {
 		return slices.ContainsFunc(t.txns[i].steps, func(s access) bool { return s.kind != "r" && s.key == key })
@@ -252,11 +266,12 @@ func (t *txnHistory) addSeen(g txnGraph, level Level, sessions bool) {
 			}
 		}
 	}
+	return true
 }
 
 // addCausal adds the order of writes for Causal and stronger levels. For each session, it only
 // tracks the latest transaction that was seen.
-func (t *txnHistory) addCausal(sessions bool, add func(reader int, r txnRead, seen int)) {
+func (t *txnHistory) addCausal(sessions bool, add func(reader int, r txnRead, seen int)) bool {
 	g := make(txnGraph, len(t.txns))
 	for i := range t.initial {
 		for _, r := range t.txns[i].reads {
@@ -283,7 +298,7 @@ func (t *txnHistory) addCausal(sessions bool, add func(reader int, r txnRead, se
 	}
 	const maxCells = 1 << 26
 	if len(lanes)*t.initial > maxCells {
-		return // too large: this may miss violations, but never reports a false one
+		return false
 	}
 	writers := map[string]map[int][]int{} // by key and lane, in session order
 	for _, list := range lanes {
@@ -324,6 +339,7 @@ func (t *txnHistory) addCausal(sessions bool, add func(reader int, r txnRead, se
 			}
 		}
 	}
+	return true
 }
 
 // topological returns the nodes in an order that agrees with the edges. If several nodes may come

@@ -2,10 +2,12 @@ package checker
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -16,14 +18,10 @@ type isolationCase struct {
 	From, ID, Test string
 	Ask            json.RawMessage
 	Valid          any
-	History        []struct {
-		Type    string
-		Process any
-		Value   [][]any
-	}
-	Strongest string
-	Expect    map[string]bool
-	Sessions  [][]struct {
+	History        []map[string]any
+	Strongest      string
+	Expect         map[string]bool
+	Sessions       [][]struct {
 		Committed bool
 		Ops       [][]any
 	}
@@ -34,6 +32,7 @@ type isolationCase struct {
 var disagreements = map[string]string{
 	"elle-list-append-016": "Elle says unknown if there are no dependencies",
 	"elle-list-append-018": "Elle says unknown if there are no dependencies",
+	"elle-list-append-045": "Elle says unknown if there are no dependencies",
 	"dbcop-006":            "dbcop accepts a history without transactions",
 }
 
@@ -52,16 +51,20 @@ func TestIsolationCases(t *testing.T) {
 	}
 	path := os.Getenv(name)
 	if path == "" {
-		t.Skipf("NOT TESTED: no verdict was compared with those of other checkers; set %s to the file with their cases", name)
+		t.Skipf("NOT TESTED: no verdict was compared with those of other checkers; set %s to a pattern for the files with their cases", name)
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		t.Fatal(err)
+	files, _ := filepath.Glob(path)
+	var cases bytes.Buffer
+	for _, file := range files {
+		lines, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases.Write(lines)
 	}
-	defer f.Close()
 	agreed, all := map[string]int{}, map[string]int{} // by checker
 	unused := maps.Clone(disagreements)
-	for in := bufio.NewScanner(f); in.Scan(); {
+	for in := bufio.NewScanner(&cases); in.Scan(); {
 		var c isolationCase
 		if err := json.Unmarshal(in.Bytes(), &c); err != nil {
 			t.Fatal(err)
@@ -162,15 +165,18 @@ func (c *isolationCase) sessions() History {
 
 func (c *isolationCase) elle() (got, want string) {
 	want = fmt.Sprint(c.Valid)
-	h := c.events()
+	h, err := c.events()
+	if err != nil {
+		return err.Error(), want
+	}
 	var ask struct {
 		Models    []string `json:"consistency-models"`
 		Anomalies []string
 	}
 	if json.Unmarshal(c.Ask, &ask) == nil && len(ask.Models) > 0 {
 		for _, l := range Levels() {
-			if l.String() == ask.Models[0] {
-				return verdictWord(Isolation{Level: l}.Check(h, Limits{}).Verdict), want
+			if name, sessions := strings.CutPrefix(ask.Models[0], "strong-session-"); l.String() == name {
+				return verdictWord(Isolation{l, sessions}.Check(h, Limits{}).Verdict), want
 			}
 		}
 		return "no level " + ask.Models[0], want
@@ -186,55 +192,27 @@ func verdictWord(v Verdict) string {
 	return map[Verdict]string{OK: "true", Violated: "false", Unknown: "unknown"}[v]
 }
 
-// events converts records in Jepsen's format to operations. Some records have no invocation.
-func (c *isolationCase) events() History {
-	var h History
-	open := map[string][]int{} // by process: its pending operations; some have several
+// events reads the records as Jepsen's JSON. In one case a process has several calls in flight, which Jepsen forbids.
+// Such a call gets a process of its own.
+func (c *isolationCase) events() (History, error) {
+	open := map[any][]any{}
 	for at, e := range c.History {
-		steps := make([]Value, len(e.Value))
-		for i, s := range e.Value {
-			var v Value
-			if list, ok := s[2].([]any); ok {
-				elems := make([]Value, len(list))
-				for n := range list {
-					elems[n] = number(list[n])
-				}
-				v = List(elems...)
-			} else {
-				v = number(s[2])
+		process := e["process"]
+		switch calls := open[process]; {
+		case e["type"] == "invoke":
+			if len(calls) > 0 {
+				e["process"] = fmt.Sprint(process, ".", at)
 			}
-			steps[i] = List(other(":"+s[0].(string)), number(s[1]), v)
-		}
-		process := fmt.Sprint(e.Process)
-		if e.Type == "invoke" || len(open[process]) == 0 {
-			client := process
-			if n := len(open[process]); n > 0 {
-				client += fmt.Sprint(".", len(h.Ops))
-			}
-			open[process] = append(open[process], len(h.Ops))
-			h.Ops = append(h.Ops, Operation{Client: client, Op: "txn", Input: List(steps...), Call: int64(2 * at), Return: Never})
-		}
-		if e.Type == "invoke" {
-			continue
-		}
-		op := &h.Ops[open[process][0]]
-		open[process] = open[process][1:]
-		op.Return = int64(2*at + 1)
-		switch e.Type {
-		case "ok":
-			op.Outcome, op.Output = OutcomeOK, List(steps...)
-		case "fail":
-			op.Outcome = OutcomeFailed
+			open[process] = append(calls, e["process"])
+		case len(calls) > 0:
+			e["process"], open[process] = calls[0], calls[1:]
 		}
 	}
-	return h
-}
-
-func number(v any) Value {
-	if f, ok := v.(float64); ok {
-		return Int(int64(f))
+	text, err := json.Marshal(c.History)
+	if err != nil {
+		return History{}, err
 	}
-	return ValueOf(v)
+	return Read(bytes.NewReader(text), ReadOptions{})
 }
 
 // hasAnomaly reports whether a history contains an anomaly that Elle checks for in this case.
@@ -245,7 +223,7 @@ func hasAnomaly(h History, kind string) bool {
 	}
 	t.connect()
 	g := t.baseGraph()
-	faults := map[string]string{"g1a-cases": abortedRead, "g1b-cases": intermediateRead, "internal-cases": internalRead + futureRead, "G1": abortedRead + intermediateRead, "dirty-update": abortedRead, "list-append": "any"}
+	faults := map[string]string{"g1a-cases": abortedRead, "g1b-cases": intermediateRead, "internal-cases": internalRead + futureRead, "G1": abortedRead + intermediateRead, "dirty-update": abortedRead, "internal": internalRead}
 	for _, f := range t.wrong {
 		if strings.Contains(faults[kind], f.name) || kind == "G1" && f.name == incompatibleOrder {
 			return true
@@ -256,6 +234,10 @@ func hasAnomaly(h History, kind string) bool {
 		return g.cycle(onlyWrites) != nil
 	case "G1":
 		return g.cycle(noAntiDependency) != nil
+	case "G-single":
+		return g.cycle(separateRW) != nil
+	case "list-append":
+		return Isolation{Level: Serializable}.Check(h, Limits{}).Verdict == Violated
 	case "G2":
 		component := g.components(anyCycle)
 		for i := range g {

@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -20,6 +21,7 @@ type jepsenEvent struct {
 	kind    string // invoke, ok, fail or info
 	process string
 	client  string
+	isNamed bool // it has the field :client of WriteEDN
 	f       string
 	value   Value
 
@@ -46,12 +48,14 @@ type jepsenReader struct {
 	open  map[string]int             // by process: index of its pending operation
 	place map[string]format.Position // by process: position of that invocation in the file
 	keyed bool
+	own   bool  // WriteEDN wrote the file
 	count int64 // number of events that belong to an operation
 }
 
 // finish converts the events to a history.
 func (r *jepsenReader) finish() History {
-	r.h.Untimed = slices.ContainsFunc(r.events, func(e jepsenEvent) bool { return !e.hasTime }) || len(r.events) == 0
+	r.addInvocations()
+	r.h.Untimed = !r.orderTimes()
 	if r.h.Untimed {
 		r.h.Nemesis = nil
 	}
@@ -165,8 +169,10 @@ func (r *jepsenReader) complete(e *jepsenEvent) {
 	case e.hasKey && e.key != op.Key:
 		r.p.Add(e.at, "process %s completes :%s of key %s, but line %d invokes it of key %s", shorten(e.process, 40),
 			shorten(e.f, 40), shorten(e.key, 40), r.place[e.process].Line, shorten(op.Key, 40))
-	case op.Return < op.Call:
-		r.p.Add(e.at, ":time %d, before the invocation of line %d at %d", e.time, r.place[e.process].Line, op.Call)
+	case !r.own && !e.isNamed && !e.isAnswerTo(op):
+		r.p.Add(e.at, "process %s completes :%s with :value %s, but line %d invokes it with %s: this is not the answer to that call",
+			shorten(e.process, 40), shorten(e.f, 40), shorten(e.value.String(), 40),
+			r.place[e.process].Line, shorten(op.Input.String(), 40))
 	}
 	op.complete(e)
 }
@@ -265,6 +271,7 @@ func (r *jepsenReader) nemesis(fields map[string]*format.Node) {
 
 // fill sets the fields of the event from those of a map.
 func (e *jepsenEvent) fill(fields map[string]*format.Node, problem func(at format.Position, text string)) {
+	fillShortForm(fields)
 	need := func(name string) *format.Node {
 		n := fields[name]
 		if n == nil {
@@ -277,7 +284,7 @@ func (e *jepsenEvent) fill(fields map[string]*format.Node, problem func(at forma
 	e.process = process.String()
 	e.client = keyText(process)
 	if n := fields["client"]; n != nil && n.Kind == format.String && n.Text != "" {
-		e.client = n.Text
+		e.client, e.isNamed = n.Text, true
 	}
 	if n := need("type"); fields["type"] != nil {
 		e.kind = strings.ToLower(strings.TrimPrefix(n.Name(), ":"))
@@ -312,6 +319,18 @@ func (e *jepsenEvent) fill(fields map[string]*format.Node, problem func(at forma
 	}
 	if n := fields["key"]; n != nil && n.Kind != format.Nil {
 		e.key, e.hasKey = keyText(formValue(n)), true
+	}
+}
+
+// fillShortForm adds the fields that Elle lets a transaction leave out.
+func fillShortForm(fields map[string]*format.Node) {
+	value := fields["value"]
+	if value == nil || fields["f"] != nil && fields["process"] != nil {
+		return
+	}
+	if _, ok := decodeAccesses(formValue(value)); ok {
+		fields["f"] = cmp.Or(fields["f"], &format.Node{Kind: format.Keyword, Text: "txn"})
+		fields["process"] = cmp.Or(fields["process"], &format.Node{Kind: format.Int})
 	}
 }
 

@@ -139,7 +139,7 @@ func readJSONL(in *bufio.Reader, o ReadOptions, p *format.Problems) (History, er
 	r := &jsonReader{p: p, o: o, announced: -1}
 	err := format.Lines(in, p, MaxBytes, func(text []byte, number int, ended bool) bool {
 		r.line(text, number, ended)
-		return true
+		return !r.newer
 	})
 	if err == nil {
 		r.checkNumber(len(r.h.Ops))
@@ -164,6 +164,7 @@ type jsonReader struct {
 	h         History
 	p         *format.Problems
 	o         ReadOptions
+	newer     bool // the header has a later version, so the other lines cannot be understood
 	seen      bool // a line that is not blank has been read
 	broken    int  // number of lines with problems
 	announced int  // number of operations according to the header, -1 if unknown
@@ -215,6 +216,13 @@ func (r *jsonReader) nemesis(fields []format.Field) {
 
 func (r *jsonReader) header(fields []format.Field, at format.Position) {
 	r.headerAt = at
+	for _, f := range fields {
+		if f.Name == "history" && f.Value.Num > jsonVersion {
+			r.p.Add(f.At, "the history has format %d, and this Orrery reads up to format %d: use a newer Orrery", f.Value.Num, jsonVersion)
+			r.newer = true
+			return
+		}
+	}
 	for _, f := range fields {
 		n, isInt := formValue(&f.Value).Int()
 		switch {

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Format is a file format for histories.
@@ -138,10 +140,7 @@ func ReadFile(path string, o ReadOptions) (History, error) {
 // Read reads a history. If the content is invalid, it returns a [*FormatError] that lists the
 // problems. If reading from r fails, it returns that error.
 func Read(r io.Reader, o ReadOptions) (History, error) {
-	in := bufio.NewReaderSize(io.LimitReader(r, MaxBytes+1), 1<<16)
-	if head, _ := in.Peek(len(byteOrderMark)); string(head) == byteOrderMark {
-		in.Discard(len(byteOrderMark))
-	}
+	in := bufio.NewReaderSize(textfile.NewReader(r), 1<<16)
 	p := &format.Problems{AllowTruncated: o.AllowTruncated}
 	if o.Format == FormatAuto {
 		o.Format = detect(in, p)
@@ -168,28 +167,17 @@ func Read(r io.Reader, o ReadOptions) (History, error) {
 	return h, nil
 }
 
-const byteOrderMark = "\xef\xbb\xbf"
-
-// foreignFiles describes common files that can't be read, by their first bytes.
-var foreignFiles = map[string]string{
-	"\xff\xfe":         "UTF-16, expected UTF-8",
-	"\xfe\xff":         "UTF-16, expected UTF-8",
-	"\x1f\x8b":         "compressed, unpack it first: gunzip",
-	"PK\x03\x04":       "a ZIP archive, unpack it first: unzip",
-	"\x28\xb5\x2f\xfd": "compressed, unpack it first: unzstd",
-}
-
 // detect finds the format from the first bytes that are not white space.
 func detect(in *bufio.Reader, p *format.Problems) Format {
-	head, _ := in.Peek(1 << 16)
+	head, err := in.Peek(1 << 16)
 	text := bytes.TrimLeft(head, " \t\r\n,")
-	for start, what := range foreignFiles { // order-free: at most one matches
-		if bytes.HasPrefix(head, []byte(start)) {
-			p.Add(format.At(1, 1), "the file is %s", what)
-			return FormatAuto
-		}
-	}
 	switch {
+	case textfile.Foreign(head) != "":
+		p.Add(format.At(1, 1), "%s", textfile.Foreign(head))
+		return FormatAuto
+	case len(text) == 0 && err != nil && !errors.Is(err, io.EOF):
+		p.Add(format.At(1, 1), "%v", err)
+		return FormatAuto
 	case len(text) == 0:
 		p.Add(format.At(1, 1), "the file is empty, expected a history")
 		return FormatAuto
@@ -210,8 +198,7 @@ func detect(in *bufio.Reader, p *format.Problems) Format {
 // FormatOf returns the format of a history that starts with these bytes. It returns FormatAuto if
 // they are not the start of a history.
 func FormatOf(start []byte) Format {
-	start = bytes.TrimPrefix(start, []byte(byteOrderMark))
-	return detect(bufio.NewReaderSize(bytes.NewReader(start), 1<<16), &format.Problems{})
+	return detect(bufio.NewReaderSize(textfile.NewReader(bytes.NewReader(start)), 1<<16), &format.Problems{})
 }
 
 // isJepsenJSON reports whether the text starts with a JSON object that has the fields of Jepsen's

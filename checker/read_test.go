@@ -110,7 +110,10 @@ func TestProblems(t *testing.T) {
 	tests := []struct{ text, want string }{
 		{"", "h:1:1: the file is empty, expected a history"},
 		{" \n\t\n", "h:1:1: the file is empty, expected a history"},
-		{"\xff\xfe{\x00", "h:1:1: the file is UTF-16, expected UTF-8"},
+		{"\xff\xfe{\x00:", "h:1:2: half of a UTF-16 character: save the file as UTF-8"},
+		{"{:process 0 :type :invoke :f :write :value 1\u00a0}", "h:1:44: a no-break space (U+00A0) outside of quotes, expected a plain space"},
+		{"{\"client\":\u00a01}", "h:1:11: a no-break space (U+00A0) outside of quotes, expected a plain space"},
+		{"0 :invoke :read nil\n0\u00a0:ok :read 5\n", "h:2:1: the line has a no-break space (U+00A0), expected plain spaces or tabs"},
 		{"\x1f\x8b\b\n", "h:1:1: the file is compressed, unpack it first: gunzip"},
 		{"<html>no line break</html>", "h:1:1: no operations, expected JSON lines, EDN, or a Jepsen log with lines such as \"INFO  jepsen.util - 0 :invoke :write 3\""},
 		{"hello\n", `h:1:1: no operations, expected JSON lines, EDN, or a Jepsen log with lines such as "INFO  jepsen.util - 0 :invoke :write 3"`},
@@ -125,7 +128,6 @@ func TestProblems(t *testing.T) {
 		{"{:process 0, :type :invoke, :f :read, :f :read}", "h:1:39: :f for the second time"},
 		{"{:process 0, :type :ok, :f :read}", "h:1:1: process 0 completes :read as :ok without an invocation"},
 		{"{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :write}", "h:2:1: process 0 completes :write, but line 1 invokes :read"},
-		{"{:process 0, :type :invoke, :f :read, :time 9}\n{:process 0, :type :ok, :f :read, :time 8}", "h:2:1: :time 8, before the invocation of line 1 at 9"},
 		{"{:process 0, :type :invoke, :f :read, :value [1 nil]}\n{:process 0, :type :ok, :f :read, :value [2 7]}", "h:2:1: process 0 completes :read of key 2, but line 1 invokes it of key 1"},
 		{"{:process 0, :type :invoke, :f :read, :value [1 nil]}\n{:process 0, :type :ok, :f :read, :value 7}", "h:2:1: :value 7, expected [key value]"},
 		{"{:process 0, :value " + deep[:64] + strings.Repeat("]", 64) + ", :type :invoke, :f :read}", "h:1:21: :value nested deeper than 62"},
@@ -179,7 +181,7 @@ func TestProblems(t *testing.T) {
 		{`{"client":1,"op":"read","input":{"a":1},"call":5,"outcome":"unknown"}`, `h:1:33: input: an object, expected null, true, false, a whole number, a text, a list or {"edn": text}`},
 		{`{"client":1,"op":"read","input":{"edn":"(1"},"call":5,"outcome":"unknown"}`, "h:1:40: edn: column 1: the file ends within the ( that begins here"},
 		{`{"client":1,"op":"read","input":` + deep, "h:1:94: nested deeper than 60"},
-		{`{"history":2}`, "h:1:12: history: 2, expected the version 1"},
+		{`{"history":2,"new":1}` + "\n{}", "h:1:12: the history has format 2, and this Orrery reads up to format 1: use a newer Orrery"},
 		{`{"history":1,"operations":0}` + "\n" + opLine, "h:1:1: the header announces 0 operations, the file has 1"},
 	}
 	for _, test := range tests {

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/escape"
 )
 
 // T is the part of [testing.TB] that Require uses.
@@ -27,7 +29,7 @@ func Require(t T, h History, check Check) {
 		return
 	}
 	const width = 100
-	t.Fatalf("%s%s", r.Report(width), saveFailure(t.Name(), h, r))
+	t.Fatalf("%s%s", escape.Text(r.Report(width)), saveFailure(t.Name(), h, r))
 }
 
 // saveFailure saves the files of a failure and returns a text with their paths.

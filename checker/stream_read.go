@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Read adds the operations of a history in JSON lines. The lines must be ordered by call, as
@@ -15,10 +16,7 @@ import (
 // context's error.
 func (s *Stream) Read(r io.Reader, o ReadOptions) error {
 	p := &format.Problems{AllowTruncated: o.AllowTruncated}
-	in := bufio.NewReaderSize(r, 1<<16)
-	if head, _ := in.Peek(len(byteOrderMark)); string(head) == byteOrderMark {
-		in.Discard(len(byteOrderMark))
-	}
+	in := bufio.NewReaderSize(textfile.NewReader(r), 1<<16)
 	lineReader := &jsonReader{p: p, o: o, announced: -1}
 	n, last := 0, int64(math.MinInt64)
 	err := format.Lines(in, p, math.MaxInt, func(text []byte, number int, ended bool) bool {
@@ -34,7 +32,7 @@ func (s *Stream) Read(r io.Reader, o ReadOptions) error {
 			s.Add(op)
 		}
 		lineReader.h.Ops = lineReader.h.Ops[:0]
-		return len(p.List) < maxProblems && !s.ended && !s.limits.canceled()
+		return len(p.List) < maxProblems && !lineReader.newer && !s.ended && !s.limits.canceled()
 	})
 	if err == nil && !s.ended {
 		if s.limits.canceled() {

@@ -24,13 +24,7 @@ func (s access) String() string {
 
 // accesses decodes the reads and writes of a transaction.
 func accesses(v Value) []access {
-	list, _ := v.Elems()
-	all := make([]access, len(list))
-	for i, x := range list {
-		parts, _ := x.Elems()
-		all[i] = access{kind: keyText(parts[0]), key: keyText(parts[1]), value: parts[2]}
-		all[i].list, _ = parts[2].Elems()
-	}
+	all, _ := decodeAccesses(v)
 	return all
 }
 
@@ -63,6 +57,10 @@ type txnKey struct {
 	list    []Value     // the longest list that any read returned
 	longest txnEvidence // the read that returned list
 	places  map[Value]int
+
+	isSet, isAppended bool   // a transaction has :w or :append for it
+	lastText          string // of a list that was read, see elements
+	lastList          []Value
 }
 
 // txnEvidence identifies a step of a transaction.
@@ -97,21 +95,32 @@ type txnFault struct {
 // returned one of its writes. The error lists the problems that prevent a verdict.
 func collectTransactions(h *History) (*txnHistory, error) {
 	t := &txnHistory{h: h, byKey: map[string]*txnKey{}, source: map[keyValue]txnEvidence{}, failed: map[keyValue]int{}, phantom: map[keyValue]int{}}
+	t.txns = make([]txn, 0, len(h.Ops)+1)
 	p := &problemList{}
 	seen := map[keyValue]bool{}
+	decoded := make([][]access, len(h.Ops))
 	for i := range h.Ops {
 		op := &h.Ops[i]
-		if !isTransaction(op.Input) && !isTransaction(op.Output) && op.Input != List() {
+		steps, ok := t.decode(i)
+		if !ok {
 			p.add(i, op, "expected a transaction such as [[:r 1 nil] [:append 2 7]]")
-			continue
 		}
-		for _, s := range outcomeAccesses(op) {
-			t.noteKind(s)
-			if s.kind == "r" && op.Outcome == OutcomeOK {
+		decoded[i] = steps
+		for at, s := range steps {
+			k := t.noteKind(s)
+			if !isRead(s) && k.isSet && k.isAppended {
+				p.add(i, op, "key "+printable(k.name)+" gets both :w and :append, expected a register or a list")
+			}
+			if !isRead(s) || op.Outcome != OutcomeOK {
+				continue
+			}
+			if !k.isAppended {
 				seen[keyValue{s.key, s.value}] = true
-				for _, e := range s.list {
-					seen[keyValue{s.key, e}] = true
-				}
+			}
+			var added []Value
+			steps[at].list, added = k.elements(s.value)
+			for _, e := range added {
+				seen[keyValue{s.key, e}] = true
 			}
 		}
 	}
@@ -119,7 +128,7 @@ func collectTransactions(h *History) (*txnHistory, error) {
 		return t, err
 	}
 	for i := range h.Ops {
-		t.addOperation(p, i, seen)
+		t.addOperation(p, i, decoded[i], seen)
 	}
 	if err := p.err(); err != nil {
 		return t, err
@@ -136,31 +145,31 @@ func outcomeAccesses(op *Operation) []access {
 	return accesses(op.Input)
 }
 
-func (t *txnHistory) noteKind(s access) {
+func (t *txnHistory) noteKind(s access) *txnKey {
 	k := t.byKey[s.key]
 	if k == nil {
 		k = &txnKey{name: s.key, number: len(t.keys)}
 		t.byKey[s.key] = k
 		t.keys = append(t.keys, k)
 	}
-	k.isList = k.isList || s.kind == "append" || s.kind == "r" && s.value.Kind() == KindList
+	k.isSet, k.isAppended = k.isSet || s.kind == "w", k.isAppended || s.kind == "append"
+	k.isList = !k.isSet && (k.isList || k.isAppended || s.value.Kind() == KindList)
+	return k
 }
 
-func (t *txnHistory) addOperation(p *problemList, i int, seen map[keyValue]bool) {
+func (t *txnHistory) addOperation(p *problemList, i int, all []access, seen map[keyValue]bool) {
 	op := &t.h.Ops[i]
-	all := outcomeAccesses(op)
-	writes := slices.DeleteFunc(slices.Clone(all), func(s access) bool { return s.kind == "r" })
+	if op.Outcome != OutcomeOK {
+		all = slices.DeleteFunc(all, isRead)
+	}
 	if op.Outcome == OutcomeFailed {
-		for _, s := range writes {
+		for _, s := range all {
 			t.failed[keyValue{s.key, s.value}] = i
 		}
 		return
 	}
-	if op.Outcome == OutcomeUnknown && !slices.ContainsFunc(writes, func(s access) bool { return seen[keyValue{s.key, s.value}] }) {
+	if op.Outcome == OutcomeUnknown && !slices.ContainsFunc(all, func(s access) bool { return seen[keyValue{s.key, s.value}] }) {
 		return // it may never have taken effect
-	}
-	if op.Outcome == OutcomeUnknown {
-		all = writes
 	}
 	n := len(t.txns)
 	t.txns = append(t.txns, txn{op: op, index: i, steps: all})

@@ -13,6 +13,7 @@ const (
 	futureRead        = "future read"
 	internalRead      = "internal inconsistency"
 	garbageRead       = "garbage read"
+	foreignAnswer     = "answer to another call"
 	duplicateElement  = "duplicate element"
 	incompatibleOrder = "incompatible order"
 )
@@ -72,7 +73,7 @@ func (t *txnHistory) extend(k *txnKey, i, at int) {
 	if len(short) > len(long) {
 		short, long = long, short
 	}
-	if !slices.Equal(short, long[:len(short)]) {
+	if !isPrefix(short, long) {
 		other := k.longest.txn
 		t.fault(incompatibleOrder, i, fmt.Sprintf("%s read %s as %s, but %s read it as %s", t.name(i), printable(k.name),
 			List(list...), t.name(other), List(k.list...)), other)
@@ -81,6 +82,11 @@ func (t *txnHistory) extend(k *txnKey, i, at int) {
 	if len(list) > len(k.list) || k.longest == (txnEvidence{}) {
 		k.list, k.longest = list, txnEvidence{i, at}
 	}
+}
+
+// isPrefix is fast for lists that share their memory.
+func isPrefix(short, long []Value) bool {
+	return len(short) == 0 || len(short) <= len(long) && (&short[0] == &long[0] || slices.Equal(short, long[:len(short)]))
 }
 
 func ownAppends(before []access, key string) []Value {
@@ -115,12 +121,16 @@ func (t *txnHistory) connectReads(i int) {
 		case s.kind == "w":
 			known[s.key] = s.value
 		case s.kind == "append":
-			if elems, _ := now.Elems(); ok {
+			if ok {
+				elems, _ := now.Elems()
 				known[s.key] = List(append(elems, s.value)...)
 			}
 		default:
 			if s.value.IsNil() && t.byKey[s.key].isList {
 				s.value = List()
+			}
+			if t.byKey[s.key].isList && s.value.Kind() != KindList {
+				t.fault(garbageRead, i, fmt.Sprintf("%s read the list %s as %s", t.name(i), printable(s.key), shorten(s.value.String(), 24)))
 			}
 			own := ownAppends(x.steps[:at], s.key)
 			if ok && now != s.value || len(own) > len(s.list) || len(own) > 0 && !slices.Equal(s.list[len(s.list)-len(own):], own) {
@@ -139,7 +149,7 @@ func (t *txnHistory) connectReads(i int) {
 
 func (t *txnHistory) connectList(i int, s access, list []Value) {
 	k := t.byKey[s.key]
-	if len(list) > len(k.list) || !slices.Equal(list, k.list[:len(list)]) {
+	if !isPrefix(list, k.list) {
 		return // incompatible order, or its own elements are not at the end
 	}
 	x := &t.txns[i]

@@ -13,13 +13,15 @@ import (
 func Invisible(r rune) string {
 	var name string
 	switch {
+	case r <= unicode.MaxASCII:
+		return ""
 	case r == '\u00a0' || r == '\u202f' || r == '\u2007':
 		name = "a no-break space"
 	case r == '\ufeff':
 		name = "a byte order mark"
 	case r == '\u200b' || r == '\u2060':
 		name = "a zero-width space"
-	case r != ' ' && unicode.Is(unicode.Zs, r):
+	case unicode.Is(unicode.Zs, r):
 		name = "a typographic space"
 	default:
 		return ""

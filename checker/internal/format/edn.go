@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // This file contains a parser for EDN (https://github.com/edn-format/edn) as Jepsen and Clojure
@@ -347,7 +348,11 @@ func (p *ednParser) token(at Position) (string, *Error) {
 			return "", p.errorAt(at, "a control character")
 		}
 	}
-	return string(text), nil
+	word := string(text)
+	if name := textfile.FirstInvisible(word); name != "" {
+		return "", p.errorAt(at, "%s outside of quotes, expected a plain space", name)
+	}
+	return word, nil
 }
 
 // atom reads a number, a keyword or a symbol.

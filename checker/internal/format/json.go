@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Field is one member of a JSON object.
@@ -51,6 +53,9 @@ func (s *jsonScanner) next() (json.Token, Position, *Error) {
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil, at, &Error{At: At(s.number, len(s.text)+1), Text: "the line ends in the middle of an object", End: true}
+	}
+	if r, _ := utf8.DecodeRune(s.text[at.Column-1:]); textfile.Invisible(r) != "" {
+		return nil, at, &Error{At: at, Text: textfile.Invisible(r) + " outside of quotes, expected a plain space"}
 	}
 	return nil, at, &Error{At: at, Text: "no JSON: " + err.Error()}
 }

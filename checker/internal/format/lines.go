@@ -5,6 +5,8 @@ import (
 	"bytes"
 	"errors"
 	"io"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // errTooLong is the error for a file longer than MaxBytes.
@@ -31,6 +33,10 @@ func Lines(in *bufio.Reader, p *Problems, most int, each func(line []byte, numbe
 			long = append(long, part...)
 			continue
 		}
+		if errors.Is(err, textfile.ErrUTF16) {
+			p.Add(At(number, len(long)+len(part)+1), "%v", err)
+			return nil
+		}
 		if err != nil && err != io.EOF {
 			return err
 		}
@@ -40,7 +46,7 @@ func Lines(in *bufio.Reader, p *Problems, most int, each func(line []byte, numbe
 		}
 		if len(part) > 0 {
 			line, ended := bytes.CutSuffix(part, []byte("\n"))
-			if !each(bytes.TrimSuffix(line, []byte("\r")), number, ended) {
+			if !each(line, number, ended) {
 				return nil
 			}
 		}

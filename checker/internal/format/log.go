@@ -3,6 +3,9 @@ package format
 import (
 	"bufio"
 	"bytes"
+	"regexp"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Log calls each for the events in a log of Jepsen, with the fields process, type, f and value. It returns the number
@@ -22,6 +25,8 @@ type logReader struct {
 	each    func(fields map[string]*Node, at Position)
 	skipped int
 }
+
+var eventType = regexp.MustCompile(`:(invoke|ok|fail|info)\b`)
 
 var logMark = []byte("jepsen.util")
 
@@ -47,12 +52,12 @@ func (r *logReader) logLine(line []byte, number int, ended bool) {
 	parser.at = At(number, start+1)
 	process, ok, err := parser.form()
 	if err != nil || !ok || process.Kind != Int && process.Kind != Keyword {
-		r.skipLine(line)
+		r.skipLine(line, number)
 		return
 	}
 	kind, ok, err := parser.form()
 	if err != nil || !ok || kind.Kind != Keyword {
-		r.skipLine(line)
+		r.skipLine(line, number)
 		return
 	}
 	if process.Kind == Keyword { // :nemesis
@@ -83,7 +88,10 @@ func (r *logReader) logEvent(parser *ednParser, fields map[string]*Node, at Posi
 }
 
 // skipLine counts a line that does not describe an operation.
-func (r *logReader) skipLine(line []byte) {
+func (r *logReader) skipLine(line []byte, number int) {
+	if name := textfile.FirstInvisible(string(line)); name != "" && eventType.Match(line) {
+		r.p.Add(At(number, 1), "the line has %s, expected plain spaces or tabs", name)
+	}
 	if len(bytes.TrimSpace(line)) > 0 {
 		r.skipped++
 	}
