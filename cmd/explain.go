@@ -20,11 +20,12 @@ func (p program) explainCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain [TERM]",
 		Short: "explain a system, scenario, fault, check, or any term",
-		Long: `Explain a system, scenario, fault, check, knob, mutant, workload or model. For any other term,
-list the scenarios that show it. Without a term, list everything that has an explanation.`,
+		Long: `Explain a system, scenario, fault, check, knob, mutant, workload, model, or field of a scenario file.
+For any other term, list the scenarios that show it. Without a term, list everything that has an explanation.`,
 		Example: p.examples(
 			example{"explain raft", "what a system promises and survives"},
 			example{"explain isolate", "what a fault does"},
+			example{"explain scenario", "the fields of a scenario file"},
 			example{"explain thundering herd", "scenarios that show it"},
 		),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

@@ -151,12 +151,7 @@ func printShrunk(c *cobra.Command, config shrink.Config, r *shrink.Result, asJSO
 	}
 	out := c.OutOrStdout()
 	if asJSON {
-		return writeJSON(out, struct {
-			*shrink.Result
-			File    string `json:"file"`
-			YAML    string `json:"yaml"`
-			Command string `json:"reproduce"`
-		}{r, r.Scenario.File, string(r.Scenario.YAML()), report.Command})
+		return writeJSON(out, shrunkFile{r, r.Scenario.File, string(r.Scenario.YAML()), report.Command})
 	}
 	fmt.Fprintf(out, "%s, seed %d, still fails in %s\n", config.Scenario.FullName(), config.Options.Seed, r.Check)
 	fmt.Fprintf(out, "  before  %s\n  after   %s\n  %d runs in %.1fs\n", r.Before, r.After, r.Runs, took.Seconds())
@@ -217,4 +212,12 @@ func (p *progress) showShrink(s shrink.Progress) {
 	}
 	p.shown = time.Now()
 	fmt.Fprintf(p.out, "\r\x1b[K%d of %d runs, %.0f per second; smallest so far: %v", s.Runs, s.Most, float64(s.Runs)/p.elapsed().Seconds(), s.Best)
+}
+
+// shrunkFile is the result of shrinking, with the scenario file that holds it.
+type shrunkFile struct {
+	*shrink.Result
+	File    string `json:"file"`      // its path
+	YAML    string `json:"yaml"`      // its text
+	Command string `json:"reproduce"` // the command that runs it
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/reference"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )
@@ -50,7 +51,22 @@ func (p program) topics() []topic {
 	for _, c := range p.checks() {
 		checks.add(c.Name, c.Claim, func(b *strings.Builder) { fmt.Fprintf(b, "%s, a check: %s\n", c.Name, c.Claim) })
 	}
-	return append([]topic{systems, faultTopic(), stormTopic(), checks}, workloadTopic(), modelTopic(), mutants, knobs)
+	return append([]topic{systems, faultTopic(), stormTopic(), checks}, workloadTopic(), modelTopic(), mutants, knobs, fieldTopic())
+}
+
+func fieldTopic() topic {
+	t := topic{name: "scenario", about: "the fields of a scenario file. The systems app and program add their own"}
+	for _, f := range reference.Fields {
+		t.add(f.Path, f.Summary(), func(b *strings.Builder) {
+			fmt.Fprintln(b, wrap(f.Path+", a field of scenario files: "+f.Summary(), screenWidth(), ""))
+			var rows [][]string
+			for _, inner := range reference.Inside(f.Path) {
+				rows = append(rows, []string{inner.Name(), inner.Summary()})
+			}
+			writeRows(b, rows)
+		})
+	}
+	return t
 }
 
 func faultTopic() topic {

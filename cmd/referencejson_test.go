@@ -1,0 +1,180 @@
+package cmd
+
+import (
+	"cmp"
+	"encoding"
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/token"
+	"io"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/class"
+	"github.com/orrery-sim/orrery/internal/museum"
+	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/scenarios/compare"
+	"github.com/orrery-sim/orrery/telemetry/alerts"
+)
+
+// printedTypes are the values that commands print with --json.
+var printedTypes = map[string]reflect.Type{
+	"alerts":  reflect.TypeFor[alerts.Summary](),
+	"check":   reflect.TypeFor[checker.Result](),
+	"compare": reflect.TypeFor[compare.Table](),
+	"lesson":  reflect.TypeFor[[]class.Graded](),
+	"museum":  reflect.TypeFor[[]museum.Replay](),
+	"odds":    reflect.TypeFor[scenarios.Odds](),
+	"prove":   reflect.TypeFor[scenarios.Summary](),
+	"run":     reflect.TypeFor[scenarios.Report](),
+	"shrink":  reflect.TypeFor[shrunkFile](),
+	"sweep":   reflect.TypeFor[scenarios.Summary](),
+}
+
+// ownEncodings are the keys of the types that have a method MarshalJSON.
+var ownEncodings = map[reflect.Type][][]string{
+	reflect.TypeFor[checker.Violation](): {
+		{"key", "string", "the key whose operations contradict each other"},
+		{"operation", "object", "the offending operation: its index, and its fields as in a history in JSON lines"},
+		{"why", "string", "the contradiction in a sentence"},
+		{"could", "list, optional", "the answers that would have been correct"},
+		{"contradicts", "list of object", "the operations that it contradicts, in the same form"},
+		{"anomaly", "string, optional", "the name of an anomaly of transactions"},
+		{"cycle", "list of object, optional", "the dependencies between these transactions"},
+		{"nemesis", "string, optional", "the faults that the history records around that time"},
+		{"lanes", "string", "a drawing of the operations"},
+	},
+}
+
+// jsonPage describes Go types as JSON. The meaning of a key is the comment of its field.
+type jsonPage struct {
+	*manualPage
+	objects  []reflect.Type               // in the order of their first use
+	comments map[string]map[string]string // by import path, and then by Type or Type.Field
+}
+
+func (p *manualPage) json() {
+	page := &jsonPage{manualPage: p, comments: map[string]map[string]string{}}
+	p.say("With `--json`, a command prints one value to the standard output. Later releases can add keys, and keep these.")
+	p.say("An optional key is left out if its value is empty or zero. An empty list can be `null`.")
+	var rows [][]string
+	for _, c := range installed.command(io.Discard).Commands() {
+		if c.Flags().Lookup("json") == nil {
+			continue
+		}
+		if printedTypes[c.Name()] == nil {
+			p.t.Fatalf("%s has --json: add its type to printedTypes", c.Name())
+		}
+		rows = append(rows, []string{c.Name(), page.kind(printedTypes[c.Name()])})
+	}
+	p.table("command | prints", rows)
+	for i := 0; i < len(page.objects); i++ { // keys appends to the list
+		t := page.objects[i]
+		p.say("## %s", t)
+		if about, _, _ := strings.Cut(page.comment(t, t.Name()), "\n\n"); about != "" {
+			p.doc(about)
+		}
+		p.table("key | type | notes", page.keys(t))
+	}
+}
+
+// kind returns the JSON type of a Go type. For a struct, it is a link to its section.
+func (p *jsonPage) kind(t reflect.Type) string {
+	switch kind := t.Kind(); {
+	case kind == reflect.Pointer:
+		return p.kind(t.Elem())
+	case t == reflect.TypeFor[time.Duration]():
+		return "nanoseconds"
+	case t == reflect.TypeFor[checker.Value](), kind == reflect.Interface:
+		return "any value"
+	case kind == reflect.String, t.Implements(reflect.TypeFor[encoding.TextMarshaler]()):
+		return "string"
+	case kind == reflect.Bool:
+		return "boolean"
+	case kind == reflect.Slice, kind == reflect.Array:
+		return "list of " + p.kind(t.Elem())
+	case kind == reflect.Map:
+		return "object of " + p.kind(t.Elem())
+	case kind == reflect.Struct:
+		if !slices.Contains(p.objects, t) {
+			p.objects = append(p.objects, t)
+		}
+		return fmt.Sprintf("[%s](#%s)", t.Name(), strings.ToLower(strings.ReplaceAll(t.String(), ".", "")))
+	}
+	return "number"
+}
+
+// keys returns a row for each key of a struct.
+func (p *jsonPage) keys(t reflect.Type) (rows [][]string) {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	if reflect.PointerTo(t).Implements(reflect.TypeFor[json.Marshaler]()) {
+		if ownEncodings[t] == nil {
+			p.t.Errorf("%s has a method MarshalJSON: add its keys to ownEncodings", t)
+		}
+		return ownEncodings[t]
+	}
+	for f := range t.Fields() {
+		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
+		switch {
+		case f.Anonymous && name == "":
+			rows = append(rows, p.keys(f.Type)...)
+		case f.IsExported() && name != "-":
+			kind := p.kind(f.Type)
+			if strings.Contains(options, "omit") {
+				kind += ", optional"
+			} else if f.Type.Kind() == reflect.Pointer {
+				kind += " or null"
+			}
+			rows = append(rows, []string{cmp.Or(name, f.Name), kind, p.comment(t, t.Name()+"."+f.Name)})
+		}
+	}
+	return rows
+}
+
+var goDocLink = regexp.MustCompile(`\[([\w.]+)\]`)
+
+// comment returns the comment of a type or a field in the package of t.
+func (p *jsonPage) comment(t reflect.Type, name string) string {
+	if p.comments[t.PkgPath()] == nil {
+		p.comments[t.PkgPath()] = p.readComments(strings.TrimPrefix(t.PkgPath(), "github.com/orrery-sim/orrery/"))
+	}
+	return goDocLink.ReplaceAllString(p.comments[t.PkgPath()][name], "$1")
+}
+
+func (p *jsonPage) readComments(dir string) map[string]string {
+	files, err := filepath.Glob(filepath.Join("..", dir, "*.go"))
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	comments := map[string]string{}
+	for _, file := range files {
+		for _, declaration := range p.source(file).Decls {
+			group, ok := declaration.(*ast.GenDecl)
+			if !ok || group.Tok != token.TYPE {
+				continue
+			}
+			for _, spec := range group.Specs {
+				named := spec.(*ast.TypeSpec)
+				comments[named.Name.Name] = cmp.Or(named.Doc.Text(), group.Doc.Text())
+				object, ok := named.Type.(*ast.StructType)
+				if !ok {
+					continue
+				}
+				for _, field := range object.Fields.List {
+					for _, name := range field.Names {
+						comments[named.Name.Name+"."+name.Name] = cmp.Or(field.Comment.Text(), field.Doc.Text())
+					}
+				}
+			}
+		}
+	}
+	return comments
+}
