@@ -84,7 +84,7 @@ func TestGoldenHashesOnARM64(t *testing.T) {
 	}
 	qemu, err := exec.LookPath("qemu-aarch64")
 	if err != nil {
-		t.Skip("qemu-aarch64 is not installed: the hashes are not compared with those on arm64")
+		effort.Missing(t, "qemu-aarch64 is not installed: the hashes are not compared with those on arm64")
 	}
 	binary := filepath.Join(t.TempDir(), "sim.test")
 	build := exec.Command("go", "test", "-c", "-o", binary, ".")

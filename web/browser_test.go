@@ -47,7 +47,7 @@ func start(t *testing.T) *browser {
 		}
 	}
 	if path == "" {
-		t.Skip("no Chromium here: apt-get install chromium, and this test uses the page in it")
+		effort.Missing(t, "no Chromium here: apt-get install chromium, and this test uses the page in it")
 	}
 	profile, err := os.MkdirTemp("", "orrery-browser") // t.TempDir fails if a process of the browser still writes there
 	if err != nil {

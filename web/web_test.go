@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/internal/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/web"
@@ -101,7 +102,12 @@ func TestOneFile(t *testing.T) {
 func TestSite(t *testing.T) {
 	b := start(t)
 	dir := t.TempDir()
-	if out, err := exec.Command("go", "run", "../cmd/orrery", "site", dir).CombinedOutput(); err != nil {
+	site := exec.Command(filepath.Join(t.TempDir(), "orrery"), "site", ".")
+	if out, err := exec.Command("go", "build", "-o", site.Path, "../cmd/orrery").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	site.Dir = dir // an empty folder outside the module
+	if out, err := site.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	path := filepath.Join(dir, "index.html")
@@ -146,6 +152,7 @@ func TestSite(t *testing.T) {
 	}
 	b.click("#note button", "")
 	b.wait(ready)
+	followStoredLink(t, b, path)
 	takeLesson(t, b, path)
 	b.quiet()
 }
@@ -154,7 +161,7 @@ func TestSite(t *testing.T) {
 func TestAccessible(t *testing.T) {
 	axe, err := os.ReadFile(os.Getenv("AXE"))
 	if err != nil {
-		t.Skip("no axe-core here: npm install axe-core, and set AXE to its axe.min.js")
+		effort.Missing(t, "no axe-core here: npm install axe-core, and set AXE to its axe.min.js")
 	}
 	b := start(t)
 	s := load(t, "registers/stale-reads")

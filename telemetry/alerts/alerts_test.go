@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/internal/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry/alerts"
@@ -57,7 +58,7 @@ func write(t *testing.T, rules string) string {
 func TestPrometheusAgrees(t *testing.T) {
 	promtool, err := exec.LookPath("promtool")
 	if err != nil {
-		t.Skip("there is no promtool here: apt-get install prometheus")
+		effort.Missing(t, "there is no promtool here: apt-get install prometheus")
 	}
 	rules := load(t, "testdata/rules.yml")
 	if rules.Unknown != nil {

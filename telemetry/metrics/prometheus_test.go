@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry"
@@ -29,7 +30,7 @@ import (
 func TestPrometheus(t *testing.T) {
 	for _, name := range []string{"promtool", "prometheus"} {
 		if _, err := exec.LookPath(name); err != nil {
-			t.Skipf("there is no %s here: apt-get install prometheus", name)
+			effort.Missing(t, "there is no "+name+" here: apt-get install prometheus")
 		}
 	}
 	report, text := measured(t, "registers/leader-crash", scenarios.Options{Seed: 7}, time.Second)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/internal/golden"
 	_ "github.com/orrery-sim/orrery/nodes/systest" // for its flag -systest.seeds
 	"pgregory.net/rapid"
@@ -151,7 +152,7 @@ func TestMappings(t *testing.T) {
 // TestCrushtool compares random trees with crushtool.
 func TestCrushtool(t *testing.T) {
 	if !installed() {
-		t.Skip("there is no crushtool here: apt-get install ceph-base")
+		effort.Missing(t, "there is no crushtool here: apt-get install ceph-base")
 	}
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {

@@ -1,0 +1,24 @@
+package web_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+// followStoredLink opens a link that release 35ea562 wrote. The page would have a note if it left out a part of the
+// link, or if the run had another hash.
+func followStoredLink(t *testing.T, b *browser, site string) {
+	link, err := os.ReadFile("../internal/release/testdata/stored/35ea562/link.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.open(site, strings.TrimSpace(string(link)))
+	b.wait(`document.querySelector('#sentences button') && !document.body.classList.contains('busy')`)
+	if note := b.text("#note"); note != "" {
+		t.Errorf("a link of release 35ea562 gets the note %q", note)
+	}
+	if changes := b.text("#changes"); !strings.Contains(changes, "pause n1") {
+		t.Errorf("the fault of the link is not among the changes: %q", changes)
+	}
+}
