@@ -20,11 +20,18 @@ type cpu struct {
 	speed       float64
 	busy        int
 	queue       waitlist
-	waiting     int    // length of queue
-	jobs        []job  // running now, in the order in which they started
-	interrupted []job  // waiting in queue for their next slice
-	sliceEnd    uint64 // key of the event that ends time slices; 0 if none
+	waiting     int           // length of queue
+	jobs        []job         // running now, in the order in which they started
+	interrupted map[*Proc]job // waiting in queue for their next slice
+	sliceEnd    uint64        // key of the event that ends time slices; 0 if none
 	last        turn
+	time        coreTime
+}
+
+// coreTime is summed over the cores, and survives crashes.
+type coreTime struct {
+	used, available time.Duration
+	at              int64 // until when
 }
 
 // A job is the work of one process.
@@ -54,32 +61,61 @@ func (p *Proc) Work(d time.Duration) {
 }
 
 func (p *Proc) work(d time.Duration) {
+	p.willWork(d)
+	c, asked := &p.node.cpu, p.w.now
+	slice, granted := c.request(p)
+	if !granted {
+		p.park()
+		slice = c.leaveQueue(p)
+	}
+	started := p.w.now
+	c.begin(p, d, asked, slice)
+	p.park()
+	for c.startNextSlice(p) {
+		p.park()
+	}
+	c.end(p, d, started)
+}
+
+func (p *Proc) willWork(d time.Duration) {
 	if d < 0 {
 		panic(fmt.Sprintf("sim: Work(%v): the duration must not be negative", d))
 	}
 	p.willBlock("Work")
-	c, asked := &p.node.cpu, p.w.now
-	slice := asked
+}
+
+// request gives p a core and returns when its time slice began, or else adds p to the queue.
+func (c *cpu) request(p *Proc) (slice int64, granted bool) {
 	switch {
 	case c.last.p == p && c.continues(p):
-		slice = c.last.slice
-	case c.busy >= c.cores:
-		c.waiting++
-		c.endSlices(p.w)
-		p.onKill = (*cpuQueue)(c)
-		p.wait(&c.queue, "Work, for a core", forever)
-		c.waiting--
-		slice = p.w.now
-	default:
+		return c.last.slice, true
+	case c.busy < c.cores:
 		c.busy++
+		return p.w.now, true
 	}
+	c.waiting++
+	c.endSlices(p.w)
+	p.onKill, p.blocked = (*cpuQueue)(c), "Work, for a core"
+	c.queue.push(p)
+	return 0, false
+}
+
+// leaveQueue ends the wait of a process that has got a core. It returns the beginning of its time slice.
+func (c *cpu) leaveQueue(p *Proc) (slice int64) {
+	c.waiting--
+	p.wokenFrom = nil
+	return p.w.now
+}
+
+// begin starts the work of a process that has a core.
+func (c *cpu) begin(p *Proc, d time.Duration, asked, slice int64) {
 	p.w.emit(&fact{kind: KindWork, node: p.node, cause: p.w.cause, arg: uint64(d), since: asked})
-	started := p.w.now
 	c.startJob(job{p: p, left: c.atSpeed(d), slice: slice})
-	for c.isInterrupted(p) {
-		c.startNextSlice(p)
-	}
-	slice = c.endJob(p)
+}
+
+// end releases the core after the work is done.
+func (c *cpu) end(p *Proc, d time.Duration, started int64) {
+	slice := c.endJob(p)
 	p.onKill = nil
 	p.w.emit(&fact{kind: KindWorkEnd, node: p.node, cause: p.w.cause, arg: uint64(d), since: started})
 	c.last = turn{p: p, generation: p.generation, ended: p.w.now, slice: slice, next: c.releaseCore()}
@@ -112,11 +148,11 @@ func (c *cpu) startJob(j job) {
 	if !p.node.paused {
 		j.schedule()
 	}
+	p.node.countCPU()
 	c.jobs = append(c.jobs, j)
 	if c.queue.head != nil {
 		c.endSlices(p.w)
 	}
-	p.park()
 }
 
 func (j *job) schedule() {
@@ -127,6 +163,7 @@ func (j *job) schedule() {
 
 // endJob removes the job of p and returns when its time slice began.
 func (c *cpu) endJob(p *Proc) (slice int64) {
+	p.node.countCPU()
 	for i := range c.jobs {
 		if c.jobs[i].p == p {
 			slice = c.jobs[i].slice
@@ -172,8 +209,12 @@ func (c *cpu) fire(w *World, _ uint64) {
 		}
 		j.left = time.Duration(j.due - w.now)
 		j.p.cancelWake()
+		j.p.node.countCPU()
 		c.jobs = slices.Delete(c.jobs, i, i+1)
-		c.interrupted = append(c.interrupted, j)
+		if c.interrupted == nil {
+			c.interrupted = map[*Proc]job{}
+		}
+		c.interrupted[j.p] = j
 		c.waiting++
 		j.p.onKill = (*cpuQueue)(c)
 		c.queue.push(j.p)
@@ -185,19 +226,15 @@ func (c *cpu) fire(w *World, _ uint64) {
 	}
 }
 
-func (c *cpu) isInterrupted(p *Proc) bool {
-	return len(c.interrupted) != 0 && slices.ContainsFunc(c.interrupted, func(j job) bool { return j.p == p })
-}
-
-// startNextSlice continues an interrupted job that has got a core again.
-func (c *cpu) startNextSlice(p *Proc) {
-	i := slices.IndexFunc(c.interrupted, func(j job) bool { return j.p == p })
-	j := c.interrupted[i]
-	c.interrupted = slices.Delete(c.interrupted, i, i+1)
-	c.waiting--
-	p.wokenFrom = nil
-	j.slice = p.w.now
-	c.startJob(j)
+// startNextSlice continues the job of a process that has woken up, and returns true, if the job was interrupted.
+func (c *cpu) startNextSlice(p *Proc) bool {
+	j, interrupted := c.interrupted[p]
+	if interrupted {
+		delete(c.interrupted, p)
+		j.slice = c.leaveQueue(p)
+		c.startJob(j)
+	}
+	return interrupted
 }
 
 // pause interrupts all jobs.
@@ -245,7 +282,7 @@ type cpuQueue cpu
 
 func (q *cpuQueue) killed(p *Proc) {
 	q.waiting--
-	q.interrupted = slices.DeleteFunc(q.interrupted, func(j job) bool { return j.p == p })
+	delete(q.interrupted, p)
 	if p.wokenFrom != nil { // it had just received a core
 		(*cpu)(q).releaseCore()
 	}
@@ -254,7 +291,7 @@ func (q *cpuQueue) killed(p *Proc) {
 // reset removes all jobs and waiting processes after a crash.
 func (c *cpu) reset(w *World) {
 	w.cancel(c.sliceEnd)
-	*c = cpu{cores: c.cores, speed: c.speed}
+	*c = cpu{cores: c.cores, speed: c.speed, time: c.time}
 }
 
 // SetCores changes the number of cores, which must be at least 1. Running work continues, so a
@@ -263,6 +300,7 @@ func (n *Node) SetCores(cores int) {
 	if cores < 1 {
 		panic(fmt.Sprintf("sim: SetCores(%d) on node %s: a node has at least 1 core", cores, n.name))
 	}
+	n.countCPU()
 	n.cpu.cores = cores
 	before := n.w.cause
 	n.w.cause = n.cpuEvent(KindCores, strconv.Itoa(cores))
@@ -289,8 +327,9 @@ func (c *cpu) setSpeed(n *Node, factor float64) {
 		return
 	}
 	scale := func(j *job) { j.left = time.Duration(min(float64(float64(j.left)*change), math.MaxInt64/2)) }
-	for i := range c.interrupted {
-		scale(&c.interrupted[i])
+	for p, j := range c.interrupted { // order-free: each on its own
+		scale(&j)
+		c.interrupted[p] = j
 	}
 	for i := range c.jobs {
 		j := &c.jobs[i]
@@ -320,3 +359,24 @@ func (n *Node) Cores() (all, busy int) { return n.cpu.cores, n.cpu.busy }
 
 // WorkQueue returns the number of processes that wait for a core.
 func (n *Node) WorkQueue() int { return n.cpu.waiting }
+
+// CPUTime returns how long the cores have worked so far, and how long they could have worked while the node was up.
+// Both are summed over the cores. Unfinished work counts, and so does that of [Node.Stress].
+func (n *Node) CPUTime() (used, available time.Duration) {
+	n.countCPU()
+	return n.cpu.time.used, n.cpu.time.available
+}
+
+// countCPU brings the CPU time up to date. Call it before the jobs, the cores or the state of the node change.
+func (n *Node) countCPU() {
+	c := &n.cpu
+	passed := time.Duration(n.w.now - c.time.at)
+	c.time.at = n.w.now
+	if !n.up {
+		return
+	}
+	c.time.available += passed * time.Duration(max(c.cores, len(c.jobs)))
+	if !n.paused {
+		c.time.used += passed * time.Duration(len(c.jobs))
+	}
+}

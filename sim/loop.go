@@ -246,6 +246,9 @@ func (w *World) loop(limit int64, upTo uint64, done func() bool) {
 			}
 			w.steps, w.stepsAt = 0, w.now
 		}
+		if w.steps&(waitingInterval-1) == 0 {
+			w.checkWaiting()
+		}
 		if len(w.invariants) != 0 && w.ended == nil {
 			w.checkInvariants()
 		}

@@ -103,6 +103,7 @@ func (n *Node) Incarnation() int { return int(n.incarnation+1) / 2 }
 
 func (n *Node) start() {
 	w := n.w
+	n.countCPU()
 	n.up, n.refuses = true, false
 	n.incarnation++
 	n.use(Boot)
@@ -150,6 +151,7 @@ func (n *Node) endProgram(how string) {
 	if !n.up {
 		return // power fails after the program has ended
 	}
+	n.countCPU()
 	n.up, n.paused, n.terminating = false, false, false
 	n.incarnation++
 	n.fields = nil // before killAll, whose events a recorder sees
@@ -209,6 +211,7 @@ func (n *Node) Pause() {
 	if !n.up || n.paused {
 		return
 	}
+	n.countCPU()
 	n.paused = true
 	n.cpu.pause()
 	n.w.emit(&fact{kind: KindPause, node: n, cause: n.w.cause})
@@ -221,6 +224,7 @@ func (n *Node) Resume() {
 		return
 	}
 	w := n.w
+	n.countCPU()
 	n.paused = false
 	before := w.cause
 	w.cause = w.emit(&fact{kind: KindResume, node: n, cause: before})

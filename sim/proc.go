@@ -54,6 +54,8 @@ type Proc struct {
 	onKill     killer // takes resources back if the process is killed while it waits
 	run        func(p *Proc)
 	serve      Handler
+	suspension *suspension // nil unless it has waited without a stack
+	lastErr    error
 }
 
 // A coroutine runs processes, one after the other. Coroutines are pooled, so processes
@@ -149,6 +151,7 @@ func (w *World) attachCoroutine(p *Proc) {
 		p.co = w.freeCoroutines[last]
 		w.freeCoroutines = w.freeCoroutines[:last]
 	} else {
+		w.coroutines++
 		p.co = &coroutine{}
 		p.co.resume, p.co.stop = iter.Pull(p.co.work)
 	}
@@ -170,6 +173,7 @@ func (w *World) forceExit(p *Proc) {
 	<-done
 	w.running, w.goroutine = before, goroutine
 	p.co = nil
+	w.coroutines--
 	w.finish(p)
 }
 
@@ -179,7 +183,11 @@ func (c *coroutine) work(yield func(struct{}) bool) {
 	c.p.yield, c.p.w.goroutine = c.yield, c.goroutine
 	for c.p != nil {
 		c.p.execute()
-		c.p.w.finish(c.p)
+		if c.p.isSuspended() {
+			c.p.releaseStack()
+		} else {
+			c.p.w.finish(c.p)
+		}
 		c.p = nil
 		if !yield(struct{}{}) {
 			return
@@ -191,14 +199,15 @@ func (c *coroutine) work(yield func(struct{}) bool) {
 func (p *Proc) execute() {
 	p.returned = false
 	defer p.handlePanic()
-	if p.serve != nil {
+	switch {
+	case p.suspension != nil:
+		p.proceed()
+	case p.serve != nil:
 		request := p.message
 		p.message = Message{} // calls made by the handler store their replies here
 		reply, err := p.serve(p, request)
-		if !p.killed { // a killed handler can return if it recovers from the panic
-			p.w.reply(p.node, &request, reply, err)
-		}
-	} else {
+		p.answer(&request, reply, err)
+	default:
 		p.run(p)
 	}
 	p.returned = true

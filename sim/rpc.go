@@ -40,6 +40,7 @@ var (
 func Call[T any](p *Proc, to string, request any, timeout time.Duration) (T, error) {
 	var zero T
 	body, err := p.call("Call", to, request, timeout)
+	p.lastErr = err
 	if err != nil {
 		return zero, err
 	}
@@ -49,6 +50,13 @@ func Call[T any](p *Proc, to string, request any, timeout time.Duration) (T, err
 	}
 	return answer, nil
 }
+
+// Err returns the error of the latest [Call] of the process, or the one given to [Proc.SetErr] since.
+// Reports show it as the reason why an operation of a client failed.
+func (p *Proc) Err() error { return p.lastErr }
+
+// SetErr replaces the result of [Proc.Err], for example by an HTTP status. It does not change the run.
+func (p *Proc) SetErr(err error) { p.lastErr = err }
 
 // call is the untyped form of Call. Dial uses it too. The argument what is the name of the calling
 // function, for panics.

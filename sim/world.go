@@ -32,6 +32,11 @@ type Config struct {
 	// fewer than 1,000,000.
 	InstantLimit int
 
+	// WaitingLimit is the number of requests that may wait at once. Beyond it, the run ends as unknown and
+	// names the longest queue. A blocked process counts as four requests, unless it waits as a [Continuation].
+	// Ten messages or timers count as one. 0 means no limit.
+	WaitingLimit int
+
 	// HangAfter is how much CPU time a process may use without blocking before the run
 	// ends and names it. 0 means 5 s, or 60 s under the race detector. A process that
 	// waits for a Go channel, lock or sleep ends the run at once.
@@ -66,6 +71,9 @@ func (c *Config) fill() {
 	}
 	if c.StreamTimeout < 0 {
 		panic("sim: Config.StreamTimeout must not be negative")
+	}
+	if c.WaitingLimit < 0 {
+		panic("sim: Config.WaitingLimit must not be negative")
 	}
 	c.Cores = orDefault(c.Cores, 1)
 	c.InstantLimit = orDefault(c.InstantLimit, instantLimit)
@@ -126,6 +134,7 @@ type World struct {
 	spareProcs     []Proc  // not yet used
 	spareSegments  []segment
 	freeCoroutines []*coroutine
+	coroutines     int // free or not
 
 	heldMessages []*heldMessage // messages held by HoldMessage
 	observers    []*Observer
@@ -304,6 +313,7 @@ func (w *World) Close() {
 	number, hash := w.number, w.hash
 	for _, n := range w.nodes { // all first, so that deferred functions of one cannot reach another
 		if n.up {
+			n.countCPU()
 			n.up = false
 			n.incarnation++
 		}
