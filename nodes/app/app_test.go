@@ -109,7 +109,8 @@ run: 10s`
 	for balance, want := range map[string]float64{"two-choices": 2.61, "random": 10} {
 		r, _ := execute(t, text, scenarios.Values{"defaults.balance": balance})
 		x := &r.services[0].stats
-		near(t, balance+": mean latency in multiples of the work", float64((x.waited+x.busy).Milliseconds())/float64(10*x.latency.n), want, 0.2)
+		busy, _ := r.services[0].cpuTime(r.cluster.World())
+		near(t, balance+": mean latency in multiples of the work", float64((x.waited+busy).Milliseconds())/float64(10*x.latency.n), want, 0.2)
 	}
 }
 

@@ -29,10 +29,17 @@ func newAnswers() *answers {
 	return &answers{kept: map[string]*list.Element{}, order: list.New(), fetching: map[string]*sim.Cond{}}
 }
 
-// answer carries out a request, unless the replica has kept an answer.
-func (t *task) answer(p *sim.Proc) error {
+// fetch is a request whose answer the replica will keep.
+type fetch struct {
+	key   string
+	began time.Duration
+	done  sim.Cond
+}
+
+// lookUp answers a request if the replica has kept an answer. Otherwise it begins a fetch.
+func (t *task) lookUp(p *sim.Proc) (found bool, err error) {
 	if t.Keep == 0 || t.request.once {
-		return t.do(p)
+		return false, nil
 	}
 	all, key := t.answers, t.request.name+" "+t.Key
 	for {
@@ -44,24 +51,28 @@ func (t *task) answer(p *sim.Proc) error {
 			all.order.MoveToFront(e)
 			t.stats.Kept++
 			t.value = a.value
-			return nil
+			return true, nil
 		}
 		other := all.fetching[key]
 		if !t.Collapse || other == nil {
 			break
 		}
 		if other.Wait(p); t.late(p) {
-			return &Failure{t.request.name, "deadline exceeded"}
+			return false, &Failure{t.request.name, "deadline exceeded"}
 		}
 	}
-	began, done := p.Elapsed(), new(sim.Cond)
-	all.fetching[key] = done
-	err := t.do(p)
-	if delete(all.fetching, key); err == nil && (began >= all.purged || t.KeepsOldAnswer) {
-		all.keep(&answer{key, t.value, began, p.Elapsed()}, int(t.Items))
+	t.fetch = &fetch{key: key, began: p.Elapsed()}
+	all.fetching[key] = &t.fetch.done
+	return false, nil
+}
+
+// endFetch keeps the answer, and wakes the requests that wait for it.
+func (t *task) endFetch(p *sim.Proc, err error) {
+	all, f := t.answers, t.fetch
+	if delete(all.fetching, f.key); err == nil && (f.began >= all.purged || t.KeepsOldAnswer) {
+		all.keep(&answer{f.key, t.value, f.began, p.Elapsed()}, int(t.Items))
 	}
-	done.Broadcast()
-	return err
+	f.done.Broadcast()
 }
 
 // keep adds an answer. If there are too many, the one that was not used for the longest time goes.
@@ -81,11 +92,11 @@ func (a *answers) purge(now time.Duration) {
 	a.purged = now
 }
 
-// instance waits for an instance of a serverless function, and returns what to call when the request is done.
+// takeInstance waits for an instance of a serverless function. It returns false for other services.
 // The instance that was used last is used again, so the others can end.
-func (s *server) instance(p *sim.Proc) (done func()) {
+func (s *server) takeInstance(p *sim.Proc) bool {
 	if s.ColdStart.Mean() == 0 {
-		return func() {}
+		return false
 	}
 	for len(s.idle) > 0 && p.Elapsed()-s.idle[0] > s.KeepWarm {
 		s.idle = s.idle[1:]
@@ -96,5 +107,5 @@ func (s *server) instance(p *sim.Proc) (done func()) {
 		s.stats.Cold++
 		p.Sleep(s.ColdStart.Sample(s.rand))
 	}
-	return func() { s.idle = append(s.idle, p.Elapsed()) }
+	return true
 }

@@ -18,7 +18,7 @@ type pods struct {
 
 // Added implements kube.Program.
 func (s pods) Added(pod string) {
-	s.add(s.cluster.World(), pod)
+	s.add(pod)
 	if s.kube != nil { // else the cluster is not complete yet
 		s.cluster.SetServers(s.servers())
 	}

@@ -32,9 +32,8 @@ type deployed struct {
 	names []string // of the replicas
 	part  *part    // of a store
 	stats stats
-	born  []time.Duration // when each replica was added
 	died  []time.Duration // when each replica went down, or 0
-	used  []time.Duration // CPU time of each replica
+	used  []time.Duration // CPU time of the finished work of each replica, for the autoscaler
 
 	pieces int            // of each key in a store, at the start
 	sold   map[string]int // of these
@@ -43,8 +42,8 @@ type deployed struct {
 // stats are seen from outside. Calls, failed calls, retries and broken calls are counted at the callers.
 type stats struct {
 	counts
-	busy, waited time.Duration
-	latency      histogram
+	waited  time.Duration
+	latency histogram
 }
 
 type counts struct {
@@ -125,7 +124,7 @@ func (a *app) place(c *scenarios.Cluster) {
 		}
 		if s.store != nil || a.kube == nil {
 			for _, name := range s.names(&d.settings) {
-				d.add(c.World(), name)
+				d.add(name)
 			}
 		}
 		r.services = append(r.services, d)
@@ -166,20 +165,19 @@ func (a *app) place(c *scenarios.Cluster) {
 }
 
 // add adds a replica to the lists of the service.
-func (s *deployed) add(w *sim.World, name string) {
-	s.names, s.born, s.died, s.used = append(s.names, name), append(s.born, w.Now()), append(s.died, 0), append(s.used, 0)
+func (s *deployed) add(name string) {
+	s.names, s.died, s.used = append(s.names, name), append(s.died, 0), append(s.used, 0)
 }
 
-// lived returns how long all replicas together have existed.
-func (s *deployed) lived(now time.Duration) (sum time.Duration) {
-	for i := range s.names {
-		end := now
-		if s.died[i] > 0 {
-			end = s.died[i]
+// cpuTime returns the sums of [sim.Node.CPUTime] for all replicas.
+func (s *deployed) cpuTime(w *sim.World) (used, available time.Duration) {
+	for _, name := range s.names {
+		if n := w.Lookup(name); n != nil {
+			u, a := n.CPUTime()
+			used, available = used+u, available+a
 		}
-		sum += end - s.born[i]
 	}
-	return sum
+	return used, available
 }
 
 // callersOf returns the clients on the machine of a user. Users without a certificate have their own.

@@ -163,13 +163,11 @@ func (s *server) serve(p *sim.Proc, m sim.Message) (any, error) {
 			return nil, ErrNoCertificate
 		}
 		if q := s.named[m.Request]; q != nil && q.service == s.service {
-			began := p.Elapsed()
 			if m.Priority = cmp.Or(q.priority, m.Priority); s.PrioritiesIgnored {
 				m.Priority = 0
 			}
-			value, err := s.admit(p, &task{server: s, Call: m, request: q})
-			s.stats.latency.add(p.Elapsed() - began)
-			return Answer{value, s.draining}, err
+			t := &task{server: s, Call: m, request: q, next: (*task).receive}
+			return t.Continue(p)
 		}
 	case Purge:
 		s.answers.purge(p.Elapsed())
@@ -194,42 +192,6 @@ func (s *server) checkHealth(p *sim.Proc) error {
 	return (&task{server: s, request: q}).do(p)
 }
 
-// admit rejects a request, or lets it wait and carries it out.
-func (s *server) admit(p *sim.Proc, t *task) (checker.Value, error) {
-	began := p.Elapsed()
-	if t.Left > 0 {
-		t.deadline = deadline{began + t.Left, true}
-	}
-	if s.Receive > 0 {
-		t.work(p, s.Receive)
-	}
-	if !s.isWithinLimit(p, t) {
-		s.stats.Limited++
-		return checker.Nil, ErrLimited
-	}
-	s.watch.queues(p, s)
-	s.inLine[t] = true
-	admitted := !s.isFull(p, t.Priority) && s.gate.Wait(p, t.Priority)
-	if delete(s.inLine, t); !admitted {
-		s.watch.rejects(p, t)
-		s.stats.Shed++
-		return checker.Nil, ErrOverloaded
-	}
-	defer s.gate.Leave()
-	s.stats.waited += p.Elapsed() - began
-	if len(s.cancelled) > 0 && s.cancelled[Cancel{t.ID, t.Try}] {
-		return checker.Nil, ErrCancelled
-	}
-	if t.late(p) {
-		s.stats.Expired++
-		return checker.Nil, ErrTooLate
-	}
-	s.watch.begins(p, t)
-	defer s.instance(p)()
-	err := t.answer(p)
-	return t.value, err
-}
-
 // isFull reports whether too many requests wait for a core. It is always false if requests wait at the
 // gate. Sheddable requests may use half of the queue.
 func (s *server) isFull(p *sim.Proc, priority int) bool {
@@ -243,17 +205,9 @@ func (s *server) isFull(p *sim.Proc, priority int) bool {
 	return p.Node().WorkQueue() >= room
 }
 
-// task is a request in progress.
-type task struct {
-	*server
-	Call
-	request  *request
-	deadline deadline
-	value    checker.Value // the answer: what the last read of a store returned
-}
-
 func (t *task) late(p *sim.Proc) bool { return t.deadline.sent && p.Elapsed() >= t.deadline.at }
 
+// do takes all steps of a health check, which passes no queue.
 func (t *task) do(p *sim.Proc) error {
 	for _, s := range t.request.steps {
 		if t.late(p) {
@@ -293,15 +247,19 @@ func (t *task) failure(err error, called string) error {
 }
 
 func (t *task) branch(p *sim.Proc, b *branch) error {
-	do := b.draw(t.rand)
+	return t.repeat(p, b.draw(t.rand), b.orElse)
+}
+
+// repeat does what was drawn, as often as it says. Both branches can be nil.
+func (t *task) repeat(p *sim.Proc, do, orElse *branch) error {
 	if do == nil {
 		return nil
 	}
 	for range do.times {
 		err := t.act(p, do)
-		if err != nil && b.orElse != nil {
+		if err != nil && orElse != nil {
 			t.stats.Fallbacks++
-			err = t.branch(p, b.orElse)
+			err = t.branch(p, orElse)
 		}
 		if err != nil {
 			return err
@@ -335,15 +293,4 @@ func (t *task) act(p *sim.Proc, b *branch) error {
 // below returns the call for a service below.
 func (t *task) below(b *branch) Call {
 	return Call{Request: b.target, Key: t.Key, Value: t.Value, Priority: t.Priority}
-}
-
-// work waits for a core and uses it.
-func (t *task) work(p *sim.Proc, d time.Duration) {
-	began := p.Elapsed()
-	d = time.Duration(float64(d) / t.Speed)
-	p.Work(d)
-	took := time.Duration(float64(d) / p.Node().Speed())
-	t.stats.busy += took
-	t.used[t.number] += took
-	t.stats.waited += max(0, p.Elapsed()-began-took)
 }

@@ -72,7 +72,7 @@ func describe(fields map[string]*yaml.Node) scenarios.Description {
 		}
 		return errors.Join(errs...)
 	}
-	s.Services = func(r *scenarios.Run) []scenarios.Service { return of(r.Cluster).measure(r.World.Now()) }
+	s.Services = func(r *scenarios.Run) []scenarios.Service { return of(r.Cluster).measure(r.World) }
 	if a.written() != nil {
 		s.Workloads = []string{"register"}
 	}
@@ -197,6 +197,7 @@ func (s session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker
 	c := s.to(p, s.run, q)
 	c.stranger = isStranger
 	value, err := c.call(p, q, Call{Request: q.name, Key: op.Key, Value: op.Input}, deadline{at: p.Elapsed() + timeout})
+	p.SetErr(err)
 	switch {
 	case isStranger && err == ErrNoCertificate:
 		return checker.String("refused"), checker.OutcomeOK
@@ -211,7 +212,7 @@ func (s session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker
 func isFailure(err error) bool { _, ok := err.(*Failure); return ok }
 
 // measure returns the measures of each service.
-func (r *run) measure(now time.Duration) []scenarios.Service {
+func (r *run) measure(w *sim.World) []scenarios.Service {
 	var list []scenarios.Service
 	for _, s := range r.services {
 		x := &s.stats
@@ -225,12 +226,12 @@ func (r *run) measure(now time.Duration) []scenarios.Service {
 		count := func(name, help string, n int) scenarios.Measure {
 			return scenarios.Measure{Name: name, Help: help, Value: float64(n)}
 		}
-		cores := float64(s.lived(now).Seconds() * float64(max(1, s.Cores)))
+		used, available := s.cpuTime(w)
 		list = append(list, scenarios.Service{Name: s.name, Measures: []scenarios.Measure{
-			share("busy", "share of the time in which its cores worked", x.busy.Seconds(), cores),
+			share("busy", "share of the time in which its cores worked", used.Seconds(), available.Seconds()),
 			scenarios.TimeMeasure("waits", "mean time that a request waited for a core or in the queue", x.waited/time.Duration(max(1, x.latency.n))),
-			scenarios.TimeMeasure("p50", "median latency", x.latency.quantile(50)),
-			scenarios.TimeMeasure("p99", "99th percentile of the latency", x.latency.quantile(99)),
+			scenarios.TimeMeasure("p50", "median latency of the requests that it answered, also too late", x.latency.quantile(50)),
+			scenarios.TimeMeasure("p99", "99th percentile of this latency", x.latency.quantile(99)),
 			count("calls", "calls, with retries", x.Calls),
 			share("failed", "share of the calls that failed", float64(x.Failed), float64(x.Calls)),
 			count("retries", "calls after a failed one", x.Retries),

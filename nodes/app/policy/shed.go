@@ -25,10 +25,10 @@ type ticket struct {
 // Waiting returns the number of requests that wait.
 func (g *Gate) Waiting() int { return len(g.waiting) }
 
-// enter calls decide exactly once: at once, or later when the request leaves the queue. An admitted
-// request must call leave when it is done. A higher priority is more important. Requests with equal
+// Enter calls decide exactly once: at once, or later when the request leaves the queue. An admitted
+// request must call Leave when it is done. A higher priority is more important. Requests with equal
 // priorities run in the order of their arrival.
-func (g *Gate) enter(priority int, decide func(admitted bool)) {
+func (g *Gate) Enter(priority int, decide func(admitted bool)) {
 	if g.Concurrency == 0 || g.Running < g.Concurrency {
 		g.Running++
 		decide(true)
@@ -63,7 +63,7 @@ func (g *Gate) Leave() {
 func (g *Gate) Wait(p *sim.Proc, priority int) bool {
 	var decided sim.Cond
 	waits, admitted := true, false
-	g.enter(priority, func(ok bool) {
+	g.Enter(priority, func(ok bool) {
 		waits, admitted = false, ok
 		decided.Signal()
 	})

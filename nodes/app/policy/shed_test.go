@@ -25,7 +25,7 @@ func TestGate(t *testing.T) {
 				number++
 				r := request{rapid.IntRange(0, 2).Draw(t, "priority"), number}
 				full := running == g.Concurrency
-				g.enter(r.priority, func(ok bool) {
+				g.Enter(r.priority, func(ok bool) {
 					if waiting = slices.DeleteFunc(waiting, func(w request) bool { return w == r }); ok {
 						admitted, running = append(admitted, r), running+1
 					} else {
