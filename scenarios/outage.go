@@ -3,6 +3,7 @@ package scenarios
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -17,6 +18,8 @@ type Period struct {
 
 // Length returns the time from the beginning to the end.
 func (p Period) Length() time.Duration { return p.To - p.From }
+
+func (p Period) contains(at time.Duration) bool { return p.From <= at && at < p.To }
 
 // total returns the sum of the lengths, and the longest.
 func total(spans []Period) (sum, longest time.Duration) {
@@ -48,24 +51,44 @@ func (r *Run) effects() []effect {
 	return list
 }
 
-// unexplained returns how much of the outages before the end no fault explains. A fault explains an
-// outage if it affects, together with others, half of the servers or all clients, or a node that is
-// neither, such as a database or a load balancer.
+// turmoil returns the periods between two changes of the faults that leave a system no time to recover.
+// No protocol promises progress then: one fault at a time is enough, if each hits the new leader.
+func (r *Run) turmoil() []Period {
+	recovery := min(r.Scenario.Settle/2, leastOutage)
+	var list []Period
+	last := -recovery
+	for _, e := range r.Faults.Log() {
+		if e.Skipped != "" {
+			continue
+		}
+		if e.At-last < recovery {
+			list = append(list, Period{last, e.At})
+		}
+		last = e.At
+	}
+	return list
+}
+
+// unexplained returns how much of the outages before the end no fault explains.
 func (r *Run) unexplained(outages []Period, end time.Duration) time.Duration {
-	effects := r.effects()
-	var bounds []time.Duration
+	effects, turmoil, groups := r.effects(), r.turmoil(), serverGroups(r.Cluster.servers)
+	bounds := []time.Duration{end}
 	for _, e := range effects {
 		bounds = append(bounds, e.From, e.To)
+	}
+	for _, p := range turmoil {
+		bounds = append(bounds, p.From, p.To)
 	}
 	slices.Sort(bounds)
 	sum := time.Duration(0)
 	for _, o := range outages {
 		from := o.From
-		for _, at := range append(bounds, end) {
+		for _, at := range bounds {
 			if at = min(at, o.To, end); at <= from {
 				continue
 			}
-			if !r.explains(effects, from) {
+			inTurmoil := slices.ContainsFunc(turmoil, func(p Period) bool { return p.contains(from) })
+			if !inTurmoil && !r.explains(effects, groups, from) {
 				sum += at - from
 			}
 			from = at
@@ -74,20 +97,37 @@ func (r *Run) unexplained(outages []Period, end time.Duration) time.Duration {
 	return sum
 }
 
-// explains reports whether the faults that are active at a time explain an outage.
-func (r *Run) explains(effects []effect, at time.Duration) bool {
+// serverGroups returns the groups of servers that can replace each other. Their names differ only in a number
+// at the end, so a store beside n1, n2 and n3 is a group of its own. If no name has a number, all are one group.
+func serverGroups(servers []string) [][]string {
+	var stems []string
+	var groups [][]string
+	for _, name := range servers {
+		stem := strings.TrimRight(name, "0123456789")
+		if i := slices.Index(stems, stem); i >= 0 {
+			groups[i] = append(groups[i], name)
+		} else {
+			stems, groups = append(stems, stem), append(groups, []string{name})
+		}
+	}
+	if slices.Equal(stems, servers) {
+		return [][]string{servers}
+	}
+	return groups
+}
+
+// explains reports whether the faults that are active at a time explain an outage. Together they must affect half
+// of a group of servers, all clients, or a node that is neither, such as a database or a load balancer.
+func (r *Run) explains(effects []effect, groups [][]string, at time.Duration) bool {
 	affected := map[string]bool{}
-	servers, clients := 0, 0
+	clients := 0
 	for _, e := range effects {
-		if at < e.From || at >= e.To {
+		if !e.contains(at) {
 			continue
 		}
 		for _, name := range e.nodes {
 			switch {
-			case affected[name]:
-				continue
-			case slices.Contains(r.Cluster.servers, name):
-				servers++
+			case affected[name], slices.Contains(r.Cluster.servers, name):
 			case r.World.Lookup(name).Client():
 				clients++
 			default:
@@ -96,7 +136,18 @@ func (r *Run) explains(effects []effect, at time.Duration) bool {
 			affected[name] = true
 		}
 	}
-	return 2*servers >= len(r.Cluster.servers) || clients >= r.Scenario.Workload.Clients
+	for _, group := range groups {
+		hit := 0
+		for _, name := range group {
+			if affected[name] {
+				hit++
+			}
+		}
+		if 2*hit >= len(group) {
+			return true
+		}
+	}
+	return clients >= r.Scenario.Workload.Clients
 }
 
 // progress is liveness.
