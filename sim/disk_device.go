@@ -264,6 +264,7 @@ func (o *operation) emitStart() {
 // no time and succeeded has no events.
 func (o *operation) finish(err error) error {
 	if err == nil && o.startEvent == 0 {
+		o.p.passMoment(o.verb, o.name)
 		return nil
 	}
 	if o.startEvent == 0 {
@@ -279,5 +280,8 @@ func (o *operation) finish(err error) error {
 		err = fmt.Errorf("%s %s: %w", o.verb, o.name, err)
 	}
 	w.emit(&f)
+	if err == nil {
+		o.p.passMoment(o.verb, o.name)
+	}
 	return err
 }

@@ -41,6 +41,7 @@ func (p *Proc) Open(name string) (*File, error) {
 		d.appendJournal(name)
 		in = &inode{}
 		d.bind(name, in)
+		p.passMoment("create", name)
 	}
 	return &File{disk: d, inode: in, name: name, epoch: d.epoch, opener: p}, nil
 }
@@ -68,23 +69,36 @@ func (p *Proc) Rename(from, to string) error {
 	if to == "" {
 		panic("sim: Rename: the new file name is empty")
 	}
-	if err := p.rename("rename", from, to); err != nil || !strings.HasSuffix(from, "/") || !strings.HasSuffix(to, "/") {
+	if err := p.rename("rename", from, to); err != nil {
 		return err
 	}
-	d := p.node.Disk()
+	if strings.HasSuffix(from, "/") && strings.HasSuffix(to, "/") {
+		p.node.Disk().renameWithin(from, to)
+	}
+	p.passMoment("rename", from)
+	return nil
+}
+
+// renameWithin changes the names in a directory that was just renamed.
+func (d *Disk) renameWithin(from, to string) {
 	for _, name := range d.Files() {
 		if rest, ok := strings.CutPrefix(name, from); ok {
 			d.journal = append(d.journal, d.entry(name, to+rest)) // with the number of the first one
 			d.move(name, to+rest)
 		}
 	}
-	return nil
 }
 
 // Remove removes a file. Processes that have it open can continue to use it. The removal is
 // durable after the next sync on the disk. The error is [ErrNotExist], [ErrDisk] or
 // [ErrStale].
-func (p *Proc) Remove(name string) error { return p.rename("remove", name, "") }
+func (p *Proc) Remove(name string) error {
+	if err := p.rename("remove", name, ""); err != nil {
+		return err
+	}
+	p.passMoment("remove", name)
+	return nil
+}
 
 func (p *Proc) rename(verb, from, to string) error {
 	if p.mustBeRunning().crashed() {
@@ -238,7 +252,7 @@ func (f *File) Truncate(p *Proc, n int64) error {
 	case grown != 0:
 		d.truncate(f.inode, n)
 	}
-	return nil
+	return o.finish(nil)
 }
 
 // Dirty reports whether a crash could undo changes to the content of the file.

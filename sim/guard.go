@@ -88,7 +88,13 @@ func (w *World) drive(limit int64, upTo uint64, done func() bool) Outcome {
 	if w.hasEnded() {
 		return *w.ended
 	}
-	w.supervise(func() { w.loop(limit, upTo, done) })
+	w.supervise(func() {
+		for w.loopUntilCrash(limit, upTo, done) {
+			if done != nil && done() {
+				return
+			}
+		}
+	})
 	if w.mutation != nil && w.ended == nil {
 		w.mutation.verifyAll(w)
 	}
