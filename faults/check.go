@@ -29,15 +29,20 @@ func (f Fault) Check(c Cluster) error {
 			errs = append(errs, &Error{Word: "every", Text: err.Error()})
 		}
 	}
+	var previous Target
 	for _, cond := range f.conditions() {
-		if !slices.Contains(c.Roles(), cond.Role) {
+		if !cond.moment.isZero() {
+			if err := cond.moment.check(c); err != nil {
+				errs = append(errs, err)
+			}
+			previous = on(Selection{{Random: 1, Name: all}}) // "there" is the node of the moment
+		} else if !slices.Contains(c.Roles(), cond.Role) {
 			errs = append(errs, &Error{
 				Word: cond.Role, Text: fmt.Sprintf("unknown role %q%s", cond.Role, suggest.Hint(cond.Role, c.Roles())),
 				Hint: "roles are " + cmp.Or(brief(c.Roles()), "none"),
 			})
 		}
 	}
-	var previous Target
 	failed := false // an error in the previous target
 	for _, a := range actions(f.Step) {
 		if a.Target.isThere() {

@@ -30,6 +30,21 @@
 //	at 5s for 250ms every 500ms until 15s: cut leader -> random 1
 //	every 2s times 5: restart next
 //
+// # Moments
+//
+// Behind "after" and "until", a moment can stand in place of a role:
+//
+//	after n1 sends MsgVoteResp: crash n1            also: receives
+//	after leader writes wal for 1s: crash there     before the sync; also: reads, syncs, renames, removes
+//	after n1 changes 17 times: power-loss n1        any disk operation except a read
+//	after any boots for 2s: isolate there           after a restart of any server
+//	after n1 logs compacting: kill n1               a line that contains this word
+//	after n1 reaches flushed: pause n1              the code calls p.Moment("flushed")
+//
+// The name is optional, and can be a pattern. "there" is the node of the moment. After a message, the fault
+// begins when the node's code next blocks or returns. At a disk operation, a line or a named moment, it
+// begins before the next statement. [Plan.Missed] reports moments that never came.
+//
 // # What happens
 //
 // Behind the colon stands an action, such as "crash n1". The [Catalog] lists all actions with
@@ -101,6 +116,8 @@
 // some of the [Families] of faults. Low seeds draw few faults, and most faults begin soon after
 // another one has begun or ended. If the system has run before the storm is drawn, the storm has no
 // kind of fault that would have had no effect, such as a clock jump where no server reads a clock.
+//
+// A dense storm draws its faults during the run, several a second, and aims many of them at moments.
 //
 // # Errors
 //

@@ -29,15 +29,21 @@ type When struct {
 }
 
 // Condition holds while some node, or no node, has a role. The zero value is no condition.
+// [Parse] also returns conditions for moments, such as "n1 sends MsgVote". These have no role.
 type Condition struct {
 	Role string
 	None bool // it holds while no node has the role
+
+	moment moment
 }
 
 func (c Condition) isZero() bool { return c == Condition{} }
 
 // String renders "leader" or "no leader".
 func (c Condition) String() string {
+	if !c.moment.isZero() {
+		return c.moment.String()
+	}
 	if c.None {
 		return "no " + c.Role
 	}
@@ -174,7 +180,7 @@ func (t Timed) String() string {
 	t = t.current()
 	s := operand(t.Step, false, false)
 	if !t.After.isZero() {
-		s = "after " + t.After.String() + " " + s
+		s = "after " + t.After.beforeStep() + " " + s
 	}
 	if t.For != 0 {
 		s += " for " + durationText(t.For)

@@ -215,7 +215,7 @@ func (p *parser) amount(u Unit) Amount {
 	return a
 }
 
-// condition reads "leader" or "no leader".
+// condition reads "leader", "no leader" or a moment.
 func (p *parser) condition() Condition {
 	c := Condition{None: p.accept("no")}
 	t := p.peek()
@@ -224,6 +224,11 @@ func (p *parser) condition() Condition {
 		return Condition{}
 	}
 	p.advance()
+	if !c.None {
+		if c.moment = p.moment(t.text); !c.moment.isZero() {
+			return c
+		}
+	}
 	c.Role = t.text
 	return c
 }

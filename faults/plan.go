@@ -19,6 +19,8 @@ type Plan struct {
 	loads    []*float64     // the active factors of the request rate
 	equal    map[string]int // the number of scheduled faults with the same text
 	stopped  bool
+	watcher  *watcher // nil until a fault or a storm needs moments
+	drawn    Schedule // by dense storms
 }
 
 // Effect is an action that is active.
@@ -41,6 +43,7 @@ type activeEffect struct {
 // timer is something that the plan will do.
 type timer struct {
 	sim.Timer
+	due   time.Duration
 	scope *scope // it is cancelled when this ends; nil if only Stop cancels it
 }
 
@@ -122,6 +125,10 @@ func (p *Plan) schedule(f Fault) {
 		p.at(f.At, r.line, r.scope, r.begin)
 		return
 	}
+	if m := f.After.moment; !m.isZero() {
+		r.await(m, f.At, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
+		return
+	}
 	p.at(f.At, "waiting for "+f.After.String(), r.scope, func() {
 		r.when(f.After, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
 	})
@@ -133,7 +140,7 @@ func (p *Plan) at(t time.Duration, text string, s *scope, f func()) {
 	if p.stopped || s.ended() {
 		return
 	}
-	timer := &timer{scope: s}
+	timer := &timer{due: t, scope: s}
 	timer.Timer = p.world.At(t, text, func() {
 		p.timers = without(p.timers, timer)
 		f()
@@ -149,6 +156,9 @@ func (p *Plan) cancelTimers(which func(t *timer) bool) {
 // have an event for it in the run, write w.At(t, "the faults end", plan.Stop).
 func (p *Plan) Stop() {
 	p.stopped = true
+	if p.watcher != nil {
+		p.watcher.stop()
+	}
 	p.cancelTimers(func(*timer) bool { return true })
 	for len(p.active) > 0 {
 		p.end(p.active[len(p.active)-1])

@@ -93,11 +93,17 @@ func (r *faultRun) skip(step, why string, then func(done bool)) {
 	})
 }
 
-func (r *faultRun) holds(c Condition) bool { return (len(r.plan.cluster.Role(c.Role)) == 0) == c.None }
+func (r *faultRun) holds(c Condition) bool {
+	return c.moment.isZero() && (len(r.plan.cluster.Role(c.Role)) == 0) == c.None
+}
 
 // when calls a function as soon as a condition holds. It asks the cluster every 10 ms.
 func (r *faultRun) when(c Condition, s *scope, f func()) {
 	const interval = 10 * time.Millisecond
+	if !c.moment.isZero() {
+		r.await(c.moment, r.now(), s, func() { r.inNewEvent("after "+c.String(), s, f) })
+		return
+	}
 	if r.holds(c) {
 		f()
 		return

@@ -26,6 +26,10 @@ type Storm struct {
 	MinFaults, MaxFaults     int           // the number of faults
 	MinDuration, MaxDuration time.Duration // how long each fault lasts
 
+	// Dense adds several interrupting faults a second, of 1 ms to MaxDuration, many of them right after a message or a
+	// disk operation. Only half of the seeds then have the faults above. See [Plan.AddStorm]; Draw ignores it.
+	Dense bool
+
 	// Deprecated: Use MinFaults and MaxFaults. Values here override them.
 	Least, Most int
 	// Deprecated: Use MinDuration and MaxDuration. Values here override them.
@@ -47,6 +51,9 @@ func (e *StormError) Error() string { return e.Text }
 // String renders "1 to 12 faults of 200ms to 4s each, within down minority, loss 20%".
 func (s *Storm) String() string {
 	s = s.current()
+	if s.Dense {
+		return fmt.Sprintf("dense: several faults a second, of up to %s each, within %v", durationText(s.MaxDuration), &s.Budget)
+	}
 	return fmt.Sprintf("%d to %d faults of %s to %s each, within %v",
 		s.MinFaults, s.MaxFaults, durationText(s.MinDuration), durationText(s.MaxDuration), &s.Budget)
 }

@@ -1,0 +1,159 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// interruption is a kind of fault that a dense storm aims at the node of a moment, or at its peer.
+type interruption struct {
+	family   string
+	shortest time.Duration
+	allowed  func(d *drawer) bool
+	draw     aimer
+}
+
+// aimer returns a fault around an occurrence, or nil if it would have nothing to affect.
+type aimer func(d *denseStorm, o occurrence) (Step, usage)
+
+// A server loses its memory in the shortest crash, but links and disks need time to meet something.
+const (
+	blink  = time.Millisecond
+	awhile = 50 * time.Millisecond
+)
+
+// interruptions are all kinds. A kind that is listed twice is twice as likely.
+var interruptions = []interruption{
+	{"crash", blink, mayTakeDown, stopNode("crash")},
+	{"crash", blink, mayTakeDown, stopNode("crash")},
+	{"crash", blink, mayTakeDown, stopNode("kill")},
+	{"crash", blink, mayIsolate, atPeer(stopNode("crash"))},
+	{"power", blink, mayLosePower, losePower},
+	{"pause", awhile, mayTakeDown, stopNode("pause")},
+	{"partition", awhile, mayIsolate, stopNode("isolate")},
+	{"partition", awhile, mayIsolate, splitOffPair},
+	{"partition", awhile, mayIsolate, blockOutgoing("cut")},
+	{"partition", awhile, mayIsolate, blockPeer("cut", "<->")},
+	{"pause", awhile, mayIsolate, blockPeer("hold", "->")},
+	{"pause", awhile, mayIsolate, blockOutgoing("hold")},
+	{"pause", awhile, mayIsolate, holdIncoming},
+	{"client", awhile, hasClients, blockClient},
+	{"slow", awhile, maySlow, stallDisk},
+	{"disk", awhile, mayFailDisks, failDisk},
+}
+
+func outOf(names ...string) usage { return usage{out: serverSet{names: names}} }
+
+func stopNode(action string) aimer {
+	return func(_ *denseStorm, o occurrence) (Step, usage) { return act(action, on(word(o.node))), outOf(o.node) }
+}
+
+// peerOf returns the other server of a message, or else a running server that the node has sent to, or "".
+func (d *denseStorm) peerOf(o occurrence) string {
+	peers := slices.DeleteFunc(d.serversExcept(o.node), func(name string) bool {
+		return !d.world.Lookup(name).Up() || name != o.peer && !d.hasSent(o.node, name)
+	})
+	switch {
+	case len(peers) == 0:
+		return ""
+	case slices.Contains(peers, o.peer):
+		return o.peer
+	}
+	return sim.Pick(d.rand, peers)
+}
+
+func atPeer(draw aimer) aimer {
+	return func(d *denseStorm, o occurrence) (Step, usage) {
+		if o.node = d.peerOf(o); o.node == "" {
+			return nil, usage{}
+		}
+		return draw(d, o)
+	}
+}
+
+// losePower hits the node, and as many others as the budget allows.
+func losePower(d *denseStorm, o occurrence) (Step, usage) {
+	n := d.Budget.PowerLoss.Of(len(d.servers))
+	hit := append([]string{o.node}, d.shuffled(d.serversExcept(o.node))[:n-1]...)
+	target := named(hit)
+	if n == len(d.servers) {
+		target = word(all)
+	}
+	return act("power-loss", on(target)), usage{out: serverSet{names: hit}, powerLoss: true}
+}
+
+func splitOffPair(d *denseStorm, o occurrence) (Step, usage) {
+	pair := []string{o.node, d.peerOf(o)}
+	others := d.serversExcept(pair...)
+	if pair[1] == "" || len(others) == 0 {
+		return nil, usage{}
+	}
+	if len(others) < len(pair) {
+		pair, others = others, pair
+	}
+	return act("partition", between(named(pair), "|", named(others))), outOf(pair...)
+}
+
+func blockPeer(action, arrow string) aimer {
+	return func(d *denseStorm, o occurrence) (Step, usage) {
+		peer := d.peerOf(o)
+		if peer == "" {
+			return nil, usage{}
+		}
+		return act(action, between(word(o.node), arrow, word(peer))), outOf(o.node)
+	}
+}
+
+func blockOutgoing(action string) aimer {
+	return func(d *denseStorm, o occurrence) (Step, usage) {
+		if d.peerOf(o) == "" {
+			return nil, usage{}
+		}
+		return act(action, between(word(o.node), "->", named(d.serversExcept(o.node)))), outOf(o.node)
+	}
+}
+
+func holdIncoming(d *denseStorm, o occurrence) (Step, usage) {
+	if d.peerOf(o) == "" {
+		return nil, usage{}
+	}
+	return act("hold", between(named(d.serversExcept(o.node)), "->", word(o.node))), outOf(o.node)
+}
+
+// blockClient loses the answers to a client, or lets its requests arrive late.
+func blockClient(d *denseStorm, o occurrence) (Step, usage) {
+	client := o.peer
+	if !slices.Contains(d.clients, client) {
+		client = sim.Pick(d.rand, d.clients)
+	}
+	switch {
+	case !d.hasSent(client, o.node):
+		return nil, usage{}
+	case d.rand.Bool(0.5):
+		return act("hold", between(word(client), "->", word(o.node))), usage{clients: 1}
+	}
+	return act("cut", between(word(o.node), "->", word(client))), usage{clients: 1}
+}
+
+func (d *denseStorm) usesDisk(node string) bool {
+	written := d.world.Lookup(node).Usage(sim.DiskWrite)
+	return written.Count > 0 && d.world.Now()-written.Last < time.Second
+}
+
+func stallDisk(d *denseStorm, o occurrence) (Step, usage) {
+	if !d.usesDisk(o.node) {
+		return nil, usage{}
+	}
+	return act("disk slow", on(word(o.node)), d.Budget.Slow), usage{slowDisk: d.Budget.Slow.N}
+}
+
+func failDisk(d *denseStorm, o occurrence) (Step, usage) {
+	if !d.usesDisk(o.node) {
+		return nil, usage{}
+	}
+	action := sim.Pick(d.rand, []string{"disk sync-error", "disk sync-error", "disk write-error"})
+	half := Amount{Percent, units[Percent].most / 2}
+	return act(action, on(word(o.node)), half), usage{disk: serverSet{names: []string{o.node}}}
+}
