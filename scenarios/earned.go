@@ -17,7 +17,8 @@ func (r *Run) earn(rep *Report) {
 	if r.driver != nil { // it judges itself
 		return
 	}
-	rep.Untested = r.blindSpots(rep)
+	missed := r.Faults.Missed()
+	rep.Untested = append(r.blindSpots(rep), missed...)
 	if rep.status != sim.OK {
 		return
 	}
@@ -25,6 +26,9 @@ func (r *Run) earn(rep *Report) {
 	rep.NotTested = why != ""
 	if why != "" {
 		why = "no safety check was tested: " + why
+	}
+	if len(missed) > 0 && !r.cutShort() {
+		why, rep.NotTested = missed[0], true
 	}
 	if keys := r.unreadable(); len(keys) > 0 && slices.ContainsFunc(rep.Checks, judgesAnswers) {
 		why = fmt.Sprintf("acknowledged data could never be read again: the last reads failed, and %s stayed unread",

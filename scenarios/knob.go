@@ -18,6 +18,7 @@ type Knob struct {
 	Default string
 	Help    string   // one line
 	Choices []string // the only values, if any
+	Draw    []string // the values from which a dense storm draws, see [Worlds]; nil keeps the default
 
 	// Min and Max are the limits of numbers and durations, in the form of values. "" means no
 	// limit.

@@ -22,6 +22,7 @@ type Report struct {
 	Seed     uint64        `json:"seed"`
 	Mutant   string        `json:"mutant,omitempty"`
 	Knobs    []Setting     `json:"knobs"`
+	Drawn    []string      `json:"drawn,omitempty"` // settings that a dense storm drew, such as nodes=3
 	Workload string        `json:"workload"`
 	Notes    []string      `json:"notes,omitempty"`    // about the scenario and the options
 	Warnings []string      `json:"warnings,omitempty"` // about the scenario file
@@ -65,6 +66,8 @@ type Report struct {
 	doubt     string   // why a run that is ok does not count for a proof
 	status    sim.Status
 	storm     bool // the faults are random
+	dense     bool // they come from a dense storm
+	omitted   int  // lines of the timeline, see condensed
 	history   checker.History
 	forgot    bool   // the history lacks operations, see [Options.Forget]
 	eventHash uint64 // of the events alone, see sim.World.Hash
@@ -205,7 +208,8 @@ func (r *Run) describe(out sim.Outcome, results []Result) *Report {
 	if list := r.judgedAtEnd(); r.follower != nil && len(list) > 0 {
 		rep.Notes = append(rep.Notes, "judged at the end, from all operations in memory: "+strings.Join(list, ", "))
 	}
-	for _, f := range r.storm {
+	s.describeWorld(rep)
+	for _, f := range slices.Concat(r.storm, r.Faults.Drawn()) {
 		rep.Storm = append(rep.Storm, f.String())
 	}
 	if st == sim.OK && r.cutShort() {

@@ -97,6 +97,10 @@ func NewRun(s *Scenario, o Options) (*Run, error) {
 	if wrong := s.check(); wrong != nil {
 		return nil, joined(wrong)
 	}
+	s, err := s.inWorld(o)
+	if err != nil {
+		return nil, err
+	}
 	values, err := s.Settings(o)
 	if o.Until < 0 {
 		err = errors.Join(err, fmt.Errorf("until is %v, expected a positive time", o.Until))
@@ -125,6 +129,9 @@ func NewRun(s *Scenario, o Options) (*Run, error) {
 
 // Settings returns the values of all knobs in a run with these options.
 func (s *Scenario) Settings(o Options) (Values, error) {
+	if drawn, err := s.inWorld(o); err == nil { // NewRun reports the error
+		s = drawn
+	}
 	values, wrong := fill(s.System.Knobs, o.settings(s))
 	if len(wrong) == 0 {
 		wrong = s.System.contradictions(values, s.Nodes)
@@ -233,6 +240,10 @@ func (r *Run) drawStorm() {
 	if s.Storm == nil {
 		return
 	}
+	if s.Storm.Dense {
+		r.Faults.AddStorm(s.Storm, s.Run)
+		return
+	}
 	c, _ := place(s, r.Options, r.Cluster.Values)
 	defer c.Close()
 	c.World.Run(calm)
@@ -241,7 +252,26 @@ func (r *Run) drawStorm() {
 
 // Schedule returns all faults of the run, from the scenario, its storm and the options. A
 // copy of the scenario with these Faults and no Storm runs the same with the same seed.
-func (r *Run) Schedule() faults.Schedule { return slices.Clone(r.faults) }
+//
+// A dense storm draws its faults during the run. Before it has ended, Schedule therefore costs a run of its own.
+func (r *Run) Schedule() faults.Schedule {
+	s, o := r.Scenario, r.Options
+	if !s.isDense() {
+		return slices.Clone(r.faults)
+	}
+	if out, ended := r.World.Ended(); ended && isFailure(out.Status) || r.World.Now() >= s.Run {
+		return slices.Concat(r.faults, r.Faults.Drawn())
+	}
+	o.Observe, o.Labels, o.Until = nil, nil, s.Run
+	twin, err := NewRun(s, o)
+	if err != nil {
+		panic(fmt.Sprintf("scenarios: a run cannot be made a second time: %v", err))
+	}
+	defer twin.Close()
+	twin.Start()
+	twin.Pass(func() bool { return o.Context != nil && o.Context.Err() != nil })
+	return slices.Concat(r.faults, twin.Faults.Drawn())
+}
 
 // faultErrors splits the error of a fault. It adds one if the fault begins after the run's end,
 // since a run without its fault would look like a fault without harm.

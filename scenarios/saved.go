@@ -17,6 +17,7 @@ func (r *Run) Saved() *Scenario {
 	s.Knobs = o.settings(r.Scenario)
 	own := mutantKnobs(s.System, s.Mutant)
 	maps.DeleteFunc(s.Knobs, func(name, value string) bool { return own[name] == value })
+	s.fixed, s.drawn = nil, nil
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm
 	return &s
 }

@@ -54,6 +54,9 @@ type Scenario struct {
 	identity    runIdentity // of a saved run
 	describedBy []string    // the [System.Fields] of a described system
 	driven      *Driven     // nil unless the run drives itself
+
+	fixed []string     // the aspects of the world that a dense storm does not draw
+	drawn []drawnValue // nil unless this is the world of one seed
 }
 
 // Label is a label of nodes, by which faults can select them. Every server also has the label app,

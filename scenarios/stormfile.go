@@ -14,7 +14,13 @@ func (r *reader) storm(v *yaml.Node, s *Scenario) {
 	before := len(r.errs)
 	storm := faults.DefaultStorm
 	known := map[string]func(v *yaml.Node){
-		"budget":   func(v *yaml.Node) { r.budget(v, &storm.Budget) },
+		"budget": func(v *yaml.Node) { r.budget(v, &storm.Budget) },
+		"dense": func(v *yaml.Node) {
+			if storm.Dense = v.Value == "true"; !storm.Dense && v.Value != "false" {
+				r.fail(v, "%s, expected true or false", kindName(v))
+			}
+		},
+		"vary":     func(v *yaml.Node) { r.vary(v, s) },
 		"families": func(v *yaml.Node) { r.within("families", func() { r.texts(v, &storm.Families) }) },
 		"roles":    func(v *yaml.Node) { r.within("roles", func() { r.texts(v, &storm.Roles) }) },
 		"faults":   func(v *yaml.Node) { span(r, v, &storm.MinFaults, &storm.MaxFaults) },
@@ -24,9 +30,24 @@ func (r *reader) storm(v *yaml.Node, s *Scenario) {
 	if v.Kind == yaml.MappingNode && r.places["storm.budget"] == nil {
 		r.fail(v, `field "budget" is missing: what the system survives, such as {down: minority}`)
 	}
+	if vary := r.places["storm.vary"]; vary != nil && !storm.Dense {
+		r.fail(vary, `only a dense storm varies the world: add "dense: true"`)
+	}
 	if len(r.errs) == before {
 		s.Storm = &storm
 	}
+}
+
+// vary reads the aspects of the world that the seed draws.
+func (r *reader) vary(v *yaml.Node, s *Scenario) {
+	var varied []string
+	r.within("vary", func() { r.texts(v, &varied) })
+	for i, name := range varied {
+		if !contains(aspects, name) {
+			r.fail(v.Content[i], "%v", unknown("part of a world", name, aspects))
+		}
+	}
+	s.fixed = aspectsWhere(func(aspect string) bool { return !contains(varied, aspect) })
 }
 
 // noted wraps the functions so that they store the places of their fields.

@@ -45,6 +45,8 @@ type System struct {
 	// Validate finds knobs that contradict each other or the number of servers, see
 	// [Contradictions]. It can be nil. Ranges are checked before.
 	Validate func(v Values, nodes int) error
+	// Worlds are the settings that dense storms draw, and the conditions of the promises.
+	Worlds Worlds
 
 	Workloads []string        // built-in kinds that it supports; without Kinds, the first is the default
 	Kinds     []workload.Kind // of its own; the first is the default

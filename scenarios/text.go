@@ -19,9 +19,10 @@ import (
 // clients fared, the checks, and the command that repeats the run.
 func (r *Report) WriteText(out io.Writer) error {
 	var b strings.Builder
-	r.writeHead(&b)
-	r.writeTimeline(&b)
-	r.writePhases(&b)
+	brief := r.condensed()
+	brief.writeHead(&b)
+	brief.writeTimeline(&b)
+	brief.writePhases(&b)
 	r.writeLoss(&b)
 	r.writeTiers(&b)
 	r.writeServices(&b)
@@ -53,13 +54,8 @@ func (r *Report) writeHead(b *strings.Builder) {
 		fmt.Fprintf(b, "\n%s", r.Story)
 	}
 	fmt.Fprintf(b, "\nsystem    %s, %s: %s\n", r.System, record.Count(len(r.Nodes), "server"), serverNames(r.Nodes))
-	var changed []string
-	for _, k := range r.Knobs {
-		if !k.Default {
-			changed = append(changed, k.Name+"="+k.Value)
-		}
-	}
-	if len(changed) > 0 {
+	r.writeDrawn(b)
+	if changed := r.changedKnobs(); len(changed) > 0 {
 		fmt.Fprintf(b, "knobs     %s (others: default)\n", strings.Join(changed, " "))
 	}
 	fmt.Fprintf(b, "workload  %s\n", r.Workload)
@@ -122,6 +118,9 @@ func (r *Report) writeTimeline(b *strings.Builder) {
 	}
 	const most = 40
 	b.WriteString("\ntimeline (* marks faults)\n")
+	if r.omitted > 0 {
+		fmt.Fprintf(b, "  ... without %s (--json shows all)\n", record.Count(r.omitted, "other line"))
+	}
 	for i, m := range r.Timeline {
 		if i == most {
 			fmt.Fprintf(b, "  ... and %d more (--json shows all)\n", len(r.Timeline)-most)

@@ -51,7 +51,7 @@ func (s *Scenario) YAML() []byte {
 		m.add("faults", faultsYAML(s.Faults))
 	}
 	if s.Storm != nil {
-		m.add("storm", stormYAML(s.Storm))
+		m.add("storm", stormYAML(s.Storm, aspectsWhere(s.varies)))
 	}
 	if len(s.Objectives) > 0 {
 		var texts []string
@@ -190,8 +190,12 @@ func faultsYAML(schedule faults.Schedule) *yaml.Node {
 	return n
 }
 
-func stormYAML(s *faults.Storm) *yaml.Node {
+func stormYAML(s *faults.Storm, varied []string) *yaml.Node {
 	m := mapping{}
+	if s.Dense {
+		m.text("dense", "true")
+		m.add("vary", list(varied))
+	}
 	m.add("budget", budgetYAML(&s.Budget))
 	if s.Families != nil {
 		m.add("families", list(s.Families))

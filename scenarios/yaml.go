@@ -44,6 +44,7 @@ func Parse(file string, text []byte, find func(name string) (*System, []string))
 	} else if err != io.EOF {
 		r.errs = append(r.errs, placed{math.MaxInt, 0, syntaxError(file, err)})
 	}
+	r.fixWorld(s)
 	r.check(s)
 	s.Places = r.places
 	if v := r.places["lesson"]; v != nil && len(r.errs) == 0 { // only a valid scenario knows its numbers
@@ -74,6 +75,9 @@ func (r *reader) check(s *Scenario) {
 		run, found := place(s, Options{}, values)
 		problems = slices.Concat(problems, found, run.addFaults())
 		run.Close()
+	}
+	if len(r.errs)+len(problems) == 0 {
+		problems = s.checkDense()
 	}
 	r.report(problems)
 }
