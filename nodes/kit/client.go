@@ -59,6 +59,9 @@ func (r *Retry) Begin() { r.pause = r.Backoff }
 // Wait sleeps before a retry. It returns false if the deadline, on the clock of Elapsed, has passed.
 func (r *Retry) Wait(p *sim.Proc, rand *sim.Rand, deadline time.Duration) bool {
 	if r.pause > 0 {
+		if rand == nil {
+			panic("kit: a Retry with a Backoff needs a Rand")
+		}
 		least, most := r.pause/2, r.pause*3/2
 		if r.FullJitter {
 			least, most = 0, 2*r.pause
@@ -108,6 +111,9 @@ type Client struct {
 // Ask sends a request until it is done, rejected, or the timeout has passed. The outcome is unknown
 // if a server may have executed the request, but did not confirm it.
 func (c *Client) Ask(p *sim.Proc, request any, timeout time.Duration) (Answer, checker.Outcome) {
+	if len(c.Servers) == 0 || c.Timeout <= 0 {
+		panic("kit: a Client needs Servers and a positive Timeout")
+	}
 	if c.Home != "" && p.Elapsed() >= c.again {
 		c.Target = c.Home
 	}
@@ -176,7 +182,12 @@ type Route struct {
 func NewRoute(servers []string, client int) *Route { return &Route{servers, client} }
 
 // Server returns the server to which the route leads now.
-func (r *Route) Server() string { return r.servers[r.at%len(r.servers)] }
+func (r *Route) Server() string {
+	if len(r.servers) == 0 {
+		panic("kit: a Route needs servers")
+	}
+	return r.servers[r.at%len(r.servers)]
+}
 
 // Along sends a request along a route.
 func Along[T any](p *sim.Proc, r *Route, request any, timeout time.Duration) (T, error) {

@@ -150,6 +150,9 @@ func kebab(name string) string {
 // Fields returns the fields that a node shows, see [sim.Proc.Show]. The arguments are names and values in
 // turn.
 func Fields(pairs ...any) []sim.Field {
+	if len(pairs)%2 != 0 {
+		panic(fmt.Sprintf("kit: field %v has no value", pairs[len(pairs)-1]))
+	}
 	list := make([]sim.Field, len(pairs)/2)
 	for i := range list {
 		list[i] = sim.Field{Name: pairs[2*i].(string), Value: fmt.Sprint(pairs[2*i+1])}

@@ -112,7 +112,20 @@ type Log[E any] struct {
 func (l *Log[E]) First() uint64 { return l.Length + 1 - uint64(len(l.entries)) }
 
 // Entry returns an entry that is kept.
-func (l *Log[E]) Entry(index uint64) E { return l.entries[index-l.First()] }
+func (l *Log[E]) Entry(index uint64) E {
+	l.mustKeep(index, index)
+	return l.entries[index-l.First()]
+}
+
+// mustKeep panics unless the log has the content of all entries from first to last.
+func (l *Log[E]) mustKeep(first, last uint64) {
+	if first < l.First() {
+		panic(fmt.Sprintf("kit: entry %d is needed, but the log keeps entries from %d on: use the snapshot", first, l.First()))
+	}
+	if last > l.Length {
+		panic(fmt.Sprintf("kit: entry %d is needed, but the log ends at %d", last, l.Length))
+	}
+}
 
 // Append adds the next entry, which must have the next index.
 func (l *Log[E]) Append(at Position, e E) {
@@ -135,6 +148,7 @@ func (l *Log[E]) Truncate(last uint64) {
 // Compact drops the content of all entries before an index.
 func (l *Log[E]) Compact(first uint64) {
 	if first > l.First() {
+		l.mustKeep(l.First(), first-1)
 		l.entries = slices.Clone(l.entries[first-l.First():])
 	}
 }
@@ -144,10 +158,12 @@ func (l *Log[E]) After(index uint64) []E {
 	return l.entries[min(max(index+1, l.First())-l.First(), uint64(len(l.entries))):]
 }
 
-// Range returns at most n entries after one index and up to another, all of them kept.
+// Range returns at most n entries after one index and up to another. It panics unless the log keeps them.
 func (l *Log[E]) Range(after, upTo uint64, n int) []E {
-	if upTo <= after {
+	if upTo <= after || n == 0 {
 		return nil
 	}
-	return slices.Clip(l.After(after)[:min(upTo-after, uint64(n))])
+	count := min(upTo-after, uint64(n))
+	l.mustKeep(after+1, after+count)
+	return slices.Clip(l.After(after)[:count])
 }

@@ -50,6 +50,7 @@ type Oracle struct {
 	states    map[Position]uint64
 	effects   map[Command]Position // writes that took effect, without their numbers, and their entries
 	committed Epochs
+	commits   []commitment
 	right     Store               // the state after the committed entries that are forgotten
 	acked     map[Position]uint64 // acknowledged writes, with the event of the acknowledgement
 	writes    int                 // number of acknowledged writes, also of forgotten ones
@@ -57,6 +58,16 @@ type Oracle struct {
 	members   []string            // as the newest leader knows
 	mark      mark
 }
+
+// commitment is the last entry that was committed in an epoch. The entry itself can be of an older epoch.
+type commitment struct {
+	epoch uint64
+	last  Position
+}
+
+// binds reports whether the leader of an epoch must have the entry when it is elected. A leader between the epoch of the
+// entry and the epoch of its commit need not (Ongaro and Ousterhout, figure 8).
+func (c commitment) binds(epoch uint64) bool { return epoch >= c.epoch && epoch > c.last.Epoch }
 
 // mark is an entry that every server must have applied at the end.
 type mark struct {
@@ -184,7 +195,7 @@ func (o *Oracle) Look(p *sim.Proc, s Server) {
 
 // Apply records that a server is about to apply an entry.
 func (o *Oracle) Apply(p *sim.Proc, index uint64) {
-	if was := o.servers[p.Node().Name()]; index <= was.at.Index && was.again.Event == 0 {
+	if was := o.known(p.Node().Name()); index <= was.at.Index && was.again.Event == 0 {
 		was.again = scenarios.Now(p, fmt.Sprintf("applies entry %d again, although its state includes all entries up to %d", index, was.at.Index))
 	}
 }
@@ -268,9 +279,12 @@ func (o *Oracle) lead(p *sim.Proc, name string, now *View) {
 		}
 	}
 	// A server can win an old epoch when later ones have begun, if the votes took long to arrive.
-	if last := o.committed.Last(); now.Epoch > last.Epoch && !now.Log.Has(last) {
-		o.fail(p, LeaderCompleteness, "%s leads in %s %d without entry %d of %s %d, which is committed",
-			name, o.Epoch, now.Epoch, last.Index, o.Epoch, last.Epoch)
+	for _, c := range slices.Backward(o.commits) {
+		if c.binds(now.Epoch) && !now.Log.Has(c.last) {
+			o.fail(p, LeaderCompleteness, "%s leads in %s %d without entry %d of %s %d, which is committed",
+				name, o.Epoch, now.Epoch, c.last.Index, o.Epoch, c.last.Epoch)
+			break
+		}
 	}
 	o.leaders = append(o.leaders, leader{now.Epoch, name, now.Log, p.World().Events()})
 }
@@ -291,8 +305,13 @@ func (o *Oracle) commit(p *sim.Proc, name string, now *View) {
 	}
 	o.committed = now.Log
 	o.committed.Truncate(last.Index)
+	c := commitment{now.Epoch, last}
+	if n := len(o.commits); n > 0 && o.commits[n-1].epoch == c.epoch {
+		o.commits = o.commits[:n-1]
+	}
+	o.commits = append(o.commits, c)
 	for _, l := range o.leaders {
-		if l.epoch > last.Epoch && !l.log.Has(last) {
+		if c.binds(l.epoch) && !l.log.Has(last) {
 			o.fail(p, LeaderCompleteness, "%s leads in %s %d without entry %d of %s %d, which is committed now",
 				l.name, o.Epoch, l.epoch, last.Index, o.Epoch, last.Epoch)
 		}
@@ -302,7 +321,7 @@ func (o *Oracle) commit(p *sim.Proc, name string, now *View) {
 // Promise records that a server confirms to others its epoch, its vote, and its log up to an index.
 // It must still have them after a crash.
 func (o *Oracle) Promise(p *sim.Proc, s Server, last uint64) {
-	was, now := o.servers[p.Node().Name()], s.View()
+	was, now := o.known(p.Node().Name()), s.View()
 	when := scenarios.Now(p, "")
 	if now.Epoch != was.promised.Epoch || now.Leader != was.promised.Leader {
 		was.when.promised = when
@@ -368,7 +387,16 @@ func (o *Oracle) Leader() (Server, string) {
 }
 
 // Server returns the server that runs on a node, or ran there last.
-func (o *Oracle) Server(node string) Server { return o.servers[node].Server }
+func (o *Oracle) Server(node string) Server { return o.known(node).Server }
+
+// known returns the data about a server, which must have called Look.
+func (o *Oracle) known(node string) *observed {
+	s := o.servers[node]
+	if s == nil {
+		panic(fmt.Sprintf("kit: the oracle has not seen %s: call Look when the server starts", node))
+	}
+	return s
+}
 
 // runs reports whether the server is running, and not only its machine.
 func (s *observed) runs() bool {

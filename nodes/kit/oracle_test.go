@@ -48,3 +48,34 @@ func TestOracleForgets(t *testing.T) {
 			len(o.entries), len(o.states), len(o.acked), writes)
 	}
 }
+
+// TestLateCommit commits an entry of epoch 1 in a later epoch. Only leaders from then on must have it, whether they are
+// elected before or after the commit.
+func TestLateCommit(t *testing.T) {
+	for _, c := range []struct {
+		commits, leads uint64
+		ok             bool
+	}{{3, 2, true}, {1, 2, false}, {3, 3, false}, {3, 4, false}} {
+		for _, elected := range []time.Duration{0, 2 * time.Second} {
+			w, o := sim.New(sim.Config{}), NewOracle()
+			o.Enforce(LeaderCompleteness.As("complete", ""))
+			w.Node("n1", func(p *sim.Proc) {
+				r := OpenReplica(p, o, 10)
+				r.Append(p, Entry{Position: Position{1, 1}})
+				r.Accept(p, c.commits, "")
+				p.Sleep(time.Second)
+				r.Apply(p, 1)
+			})
+			w.Node("n2", func(p *sim.Proc) {
+				r := OpenReplica(p, o, 10)
+				p.Sleep(elected)
+				r.Accept(p, c.leads, "n2")
+				r.Lead(p)
+			})
+			if out := w.Run(time.Minute); out.OK() != c.ok {
+				t.Errorf("%+v, elected at %v: %v", c, elected, out)
+			}
+			w.Close()
+		}
+	}
+}

@@ -2,6 +2,7 @@ package kit
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 )
@@ -22,6 +23,9 @@ var Placements = map[string]func(nodes []string, virtual int) Placement{
 // a node leaves, only its keys move. With v points each, the share of a node deviates from
 // the mean by about 1/sqrt(v).
 func Ring(nodes []string, virtual int) Placement {
+	if virtual < 1 && len(nodes) > 0 {
+		panic(fmt.Sprintf("kit: a ring with %d points per node, expected at least 1", virtual))
+	}
 	type point struct {
 		at   uint64
 		node string
