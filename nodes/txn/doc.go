@@ -40,6 +40,9 @@
 // Whoever meets an intent waits for its transaction. If several wait in a circle, the youngest starts
 // again.
 //
+// Pipelining. A write is answered before its intent is replicated, so a change of the lease can lose it. The next
+// write of the key notices that, or else the commit does. The transaction then starts again.
+//
 // Uncertainty. A value that is newer than the transaction by less than max-offset may have been written
 // before the transaction began, by a server whose clock is ahead. The transaction then moves to a later
 // time. It keeps what it has read if that has not changed meanwhile. Otherwise it starts again.

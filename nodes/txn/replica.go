@@ -48,12 +48,22 @@ func (r *replica) grant(p *sim.Proc, index uint64, l Lease) {
 	if r.leased = l.Holder == r.name && !r.Old(index); r.leased {
 		r.clock.last = max(r.clock.last, l.Begins)
 		r.reads, r.order, r.moveAt = map[string]lastRead{}, 0, p.Elapsed()+r.Move
-		r.Milestone(p, fmt.Sprintf("gets the lease of the keys %s", r.span()))
+		r.Milestone(p, "gets the lease of "+r.span())
 	}
 }
 
 // span describes the keys of the range.
-func (r *keyRange) span() string { return fmt.Sprintf("from %q to %q", r.Start, r.End) }
+func (r *keyRange) span() string {
+	switch {
+	case r.Start == "" && r.End == "":
+		return "all keys"
+	case r.Start == "":
+		return "the keys before " + r.End
+	case r.End == "":
+		return "the keys from " + r.Start + " on"
+	}
+	return "the keys from " + r.Start + " up to " + r.End
+}
 
 // holds reports whether the server may answer a request that reads what was written up to a time. It stops early, because
 // the clock of the next leaseholder can be ahead by the maximum offset.
@@ -108,7 +118,7 @@ func (r *replica) rebalance(p *sim.Proc) {
 		return
 	}
 	if to := sim.Pick(r.rand, others); from != r.id {
-		r.Milestone(p, fmt.Sprintf("moves a replica of the keys %s from %s to %s", r.span(), r.ids[from], r.ids[to]))
+		r.Milestone(p, fmt.Sprintf("moves a replica of %s from %s to %s", r.span(), r.ids[from], r.ids[to]))
 		r.Replace(raft.Change{Add: to, Remove: from})
 	} else {
 		now := max(r.clock.now(p), r.latest+1)
@@ -184,6 +194,7 @@ func (r *replica) answer(p *sim.Proc, q Request, reply func(a Answer)) {
 		reply(a)
 		if intent != nil {
 			r.writes(p, intent, q.Key)
+			r.extends(p, q.Key, m)
 			r.propose(p, Command{Key: q.Key, Intent: intent})
 		}
 	case Refresh:
@@ -238,6 +249,8 @@ func (r *replica) append(q Request, m Append) (Answer, *Intent) {
 		return Answer{Conflict: i.Txn}, nil
 	case i != nil && i.Seq >= m.Seq: // the sender missed the first answer
 		return Answer{At: i.At}, nil
+	case i != nil && i.Seq != m.After && !r.SkipsLostIntent: // the intent between the two got lost
+		return Answer{Missing: true}, nil
 	case i != nil:
 		value, at = i.Value, max(at, i.At)
 	case newest.Txn == q.Txn.ID || m.After > 0: // the transaction has ended, or an intent got lost

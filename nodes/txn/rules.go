@@ -58,6 +58,13 @@ func (r *replica) writes(p *sim.Proc, i *Intent, key string) {
 	}
 }
 
+// extends is called when a leaseholder accepts a write. It must have the transaction's previous write of the key.
+func (r *replica) extends(p *sim.Proc, key string, m Append) {
+	if i := r.Rows[key].Intent; i != nil && i.Seq < m.After {
+		r.Breach(p, "%s appends %v to %s, although the previous write of that transaction got lost", r.name, m.Element, key)
+	}
+}
+
 // commits is called when a gateway has committed a transaction.
 func (t *txn) commits(p *sim.Proc) {
 	for _, key := range t.reads {
