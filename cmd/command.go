@@ -71,6 +71,7 @@ Without a command, it opens the player in the terminal.`,
 			c.Short = "print a completion script for bash, zsh, fish or PowerShell"
 		}
 		c.Short, c.Long = p.renamed(c.Short), p.renamed(c.Long)
+		addFormerFlags(c)
 		c.Flags().VisitAll(func(f *pflag.Flag) { f.Usage = p.renamed(f.Usage) })
 	}
 	return root

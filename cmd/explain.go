@@ -79,8 +79,11 @@ func (p program) explain(b *strings.Builder, term string) error {
 			}
 		}
 	}
-	if _, err := p.systems.System(strings.ToLower(term)); err == nil {
+	if s, _ := p.systems.System(strings.ToLower(term)); slices.Contains(p.systems, s) {
 		return nil // its scenarios are listed already
+	} else if s != nil { // another system has replaced it
+		separate(b)
+		explainSystem(b, s)
 	}
 	found, err := p.search(term)
 	if err != nil {

@@ -86,7 +86,7 @@ func writeFlags(b *strings.Builder, c *cobra.Command) {
 		if !slices.Contains(titles, title) {
 			titles = append(titles, title)
 		}
-		if f.Name != "help" {
+		if f.Name != "help" && !f.Hidden {
 			rows[title] = append(rows[title], flagRow(f))
 		}
 	})

@@ -51,10 +51,13 @@ tags or description. Scenarios marked (violated) show a guarantee that the syste
 func (p program) search(term string) ([]*scenarios.Scenario, error) {
 	system, _ := p.systems.System(term)
 	var found []*scenarios.Scenario
-	for _, s := range p.systems {
-		if system != nil && s != system {
-			continue
-		}
+	systems := p.systems
+	if slices.Contains(systems, system) {
+		systems = scenarios.Catalog{system}
+	} else if system != nil { // another system has replaced it, so its name is also a term
+		systems = append(slices.Clone(systems), system)
+	}
+	for _, s := range systems {
 		for _, name := range s.ScenarioNames() {
 			sc, err := s.Scenario(name)
 			if err != nil {

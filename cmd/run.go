@@ -191,7 +191,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, o scenarios.Options, to out
 	}
 	write := report.WriteText
 	if to.json {
-		write = report.WriteJSON
+		write, err = report.WriteJSON, errors.Join(err, addFormerKeys(report, s, o))
 	}
 	err = errors.Join(err, write(c.OutOrStdout()), unsent, to.files.write(s, o, report))
 	code := report.ExitCode()

@@ -15,7 +15,7 @@ var importRules = []rule{
 }
 
 // core are the packages that all layers above the scenarios may import.
-const core = "sim sim/record checker/... faults/... scenarios/... internal/locate internal/suggest " +
+const core = "sim sim/record checker/... faults/... scenarios/... internal/former internal/locate internal/suggest " +
 	"internal/budget internal/crash internal/format internal/identity"
 
 // layers lists the packages of the project that each package may import. The first row that matches

@@ -23,10 +23,12 @@ type sample struct {
 	latencies map[string][]time.Duration // by kind of operation; "" has those of all
 	numbers   map[string]float64         // by the name of their row; those without a value are missing
 	rows      []Row
+	former    formerSample
 }
 
 func newSample(r *scenarios.Report) *sample {
 	s := &sample{command: r.Command, hash: r.Hash, numbers: map[string]float64{}, latencies: map[string][]time.Duration{}}
+	s.former = newFormerSample(r)
 	for _, c := range r.Checks {
 		if c.Verdict == checker.Violated {
 			s.failed = append(s.failed, c.Check)

@@ -98,11 +98,22 @@ type Comparison struct {
 	// Progress is called after every run, one at a time, with the number of runs so far. It may call
 	// table for the results of the seeds that all variants have run. Progress can be nil.
 	Progress func(runs uint64, table func() *Table)
+
+	// Deprecated: Use Variants, see [Cross]. If Scenario is set, it replaces them, with Options and Axes.
+	Scenario *scenarios.Scenario
+	// Deprecated: Use Variants.
+	Options scenarios.Options
+	// Deprecated: Use Variants.
+	Axes []Axis
 }
 
 // Run returns the comparison. When ctx ends, it returns the results so far. It checks every variant
 // before the first run, and returns an error if one is impossible.
 func (c Comparison) Run(ctx context.Context) (*Table, error) {
+	var err error
+	if c.Variants, err = c.variants(); err != nil {
+		return nil, err
+	}
 	q := &queue{Comparison: c, next: c.From, done: map[uint64]bool{}, waiting: map[uint64][]*sample{}}
 	q.varies, q.columns = differences(c.Variants)
 	if c.Done != nil {
@@ -128,4 +139,7 @@ func (c Comparison) Run(ctx context.Context) (*Table, error) {
 }
 
 // Runs returns the total number of runs.
-func (c Comparison) Runs() uint64 { return (c.To - c.From + 1) * uint64(len(c.Variants)) }
+func (c Comparison) Runs() uint64 {
+	list, _ := c.variants() // Run reports the error
+	return (c.To - c.From + 1) * uint64(len(list))
+}

@@ -24,6 +24,7 @@ type Table struct {
 	Varies    []Difference `json:"varies"`  // between the columns
 	Summary   string       `json:"summary"` // what the numbers mean, in a few sentences; "" if there is only one column
 	Columns   []Column     `json:"columns"`
+	formerTable
 
 	caveat  string // what else can explain a difference
 	rows    []Row
@@ -44,6 +45,7 @@ type Column struct {
 	Failed    map[string]int     `json:"failed_checks,omitempty"` // number of runs
 	Numbers   map[string]float64 `json:"numbers"`                 // by row; times are in nanoseconds, shares from 0 to 1
 	Reproduce string             `json:"reproduce,omitempty"`     // repeats the lowest seed that did not end with ok
+	formerColumn
 
 	samples []*sample // sorted by seed
 }
@@ -93,6 +95,7 @@ func (q *queue) table() *Table {
 	if slices.ContainsFunc(q.Variants, func(v Variant) bool { return v.Scenario.Workload.Summary() != one.Workload.Summary() }) {
 		t.caveat = "The workloads differ, too."
 	}
+	t.setFormer(one)
 	t.rows = t.findRows()
 	t.Summary = t.summarize()
 	return t
