@@ -1,0 +1,8 @@
+package logs
+
+// This file keeps names of earlier releases: see docs/upgrading.md.
+
+// Err returns the first error.
+//
+// Deprecated: Use [Writer.Close].
+func (w *Writer) Err() error { return w.err }
