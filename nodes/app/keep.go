@@ -45,6 +45,9 @@ func (t *task) lookUp(p *sim.Proc) (found bool, err error) {
 	for {
 		if e := all.kept[key]; e != nil && p.Elapsed()-e.Value.(*answer).at < t.Keep {
 			a := e.Value.(*answer)
+			if all.purged > 0 {
+				p.Chance(purged)
+			}
 			if a.began < all.purged {
 				t.watch.fail(p, purged, "%s answers %s %s with what it fetched %v before it was purged", p.Node().Name(), t.request.name, t.Key, (all.purged - a.began).Round(10*time.Microsecond))
 			}

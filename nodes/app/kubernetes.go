@@ -116,9 +116,12 @@ func (a *app) addKube(s *scenarios.System) {
 	}...)
 	s.Checks = append(s.Checks, scenarios.Check{
 		Name: "rolling-update", Claim: "Kubernetes keeps within the limits of a rolling update",
-		Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).kube.Excess },
+		Chance: "step that creates or deletes pods",
+		Judge:  func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).kube.Excess },
 	}, scenarios.Check{
 		Name: "stable-names", Claim: "a pod with a stable name starts only when the one before it has stopped",
-		Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).kube.Twin },
+		Chance:  "start of a pod under an old name",
+		Applies: anyService(func(s *deployed) bool { return s.store != nil || s.Stateful != "no" }),
+		Judge:   func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).kube.Twin },
 	})
 }
