@@ -16,6 +16,8 @@ type Log struct {
 	model checker.Model
 	ops   []int    // indices into the operations of the test
 	busy  []string // clients with an operation in flight
+
+	result checker.Result // after the body
 }
 
 // Record starts a log. The model is the name of one of [checker.Models], such as
@@ -69,18 +71,53 @@ func (l *Log) History() checker.History {
 	return h
 }
 
+// check orders the operations by their events. By their times alone, a read would be concurrent with the
+// write that the same client has just finished. Times explain a violation better, if they show it too.
+func (l *Log) check() checker.Result {
+	check, h := checker.Linearizable{Model: l.model}, l.History()
+	if len(l.t.worlds) != 1 || slices.ContainsFunc(h.Ops, func(op checker.Operation) bool { return op.CallEvent == 0 }) {
+		return check.Check(h, checker.Limits{}) // these events have no common order
+	}
+	h.Untimed = true
+	for i := range h.Ops {
+		op := &h.Ops[i]
+		op.Call = int64(op.CallEvent)
+		if op.Return != checker.Never {
+			op.Return = int64(op.ReturnEvent)
+		}
+	}
+	exact := check.Check(h, checker.Limits{})
+	if exact.Verdict == checker.OK {
+		return exact
+	}
+	if timed := check.Check(l.History(), checker.Limits{}); timed.Verdict == checker.Violated || exact.Verdict == checker.Unknown {
+		return timed
+	}
+	return exact
+}
+
+// timed returns an operation of a violation as it was recorded.
+func (l *Log) timed(op checker.Operation) checker.Operation {
+	same := func(x checker.Operation) bool { return x.CallEvent == op.CallEvent && x.Client == op.Client }
+	if i := slices.IndexFunc(l.t.ops, same); i >= 0 {
+		return l.t.ops[i]
+	}
+	return op
+}
+
 // judge returns a report if the operations are not linearizable, or if that cannot be decided. Wrong are
 // the operation with the first wrong answer, and those that contradict it.
 func (l *Log) judge() (report string, wrong []checker.Operation) {
 	const width = 100
-	result := checker.Linearizable{Model: l.model}.Check(l.History(), checker.Limits{})
+	result := l.check()
+	l.result = result
 	if result.Verdict == checker.OK {
 		return "", nil
 	}
 	if v := result.Violation; v != nil {
-		wrong = append(wrong, v.Op.Operation)
+		wrong = append(wrong, l.timed(v.Op.Operation))
 		for _, op := range v.Contradicts {
-			wrong = append(wrong, op.Operation)
+			wrong = append(wrong, l.timed(op.Operation))
 		}
 	}
 	return result.Report(width), wrong

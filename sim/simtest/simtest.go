@@ -8,6 +8,7 @@
 //			w.Client("alice", func(p *sim.Proc) {
 //				for i := range 100 {
 //					log.Do(p, "write", "k", i, func() (any, error) { return nil, put(p, "k", i) })
+//					log.Do(p, "read", "k", nil, func() (any, error) { return get(p, "k") })
 //				}
 //			})
 //			t.Storm(20*time.Second, "down minority, loss 20%, delay 100ms")
@@ -26,12 +27,17 @@
 //
 // Each failure ends with the command that repeats it.
 //
+// A seed with a [Log] is not tested if no read follows a successful write, and no other check has counted
+// a chance to fail: see [sim.World.Chance]. The test fails if most seeds are not tested, unless the
+// clients only write or only read. go test -v prints the chances of each check.
+//
 // # Flags
 //
 //	-sim.seed=67      run this seed only
 //	-sim.seeds=1000   run seeds 1 to 1000 (default 100, or 10 with -short); 1001-2000 is a range
 //	-sim.shard=2/8    run the second eighth of the seeds, for eight machines
 //	-sim.sweep        report progress, and do not stop after three failures
+//	-sim.strict       also fail if a log has only reads, or only writes
 //	-sim.trace        print every event
 //	-sim.faults=TEXT  replace the faults of [T.Storm]: "at 5s for 3s: crash a; at 9s: cut a -> b"
 //	-sim.shrink       reduce the faults of a failing seed to those that matter

@@ -52,6 +52,7 @@ type sweep struct {
 	done    uint64 // number of seeds
 	stopped string // why seeds were left out; empty if none were
 	failed  []*T
+	tested  evidence
 }
 
 // take returns the next seed to run.
@@ -91,6 +92,7 @@ func (s *sweep) work() {
 		}
 		s.mu.Lock()
 		s.done++
+		s.tested.add(t)
 		if t.Failed() {
 			s.failed = append(s.failed, t)
 			if *sweeping && len(s.failed) <= mostShown {
@@ -136,6 +138,12 @@ func (s *sweep) summary() string {
 func (s *sweep) report() {
 	t := s.test.t
 	t.Helper()
+	switch text, fails := s.tested.verdict(s.done); {
+	case fails:
+		t.Error(text)
+	case text != "" && len(s.failed) == 0:
+		t.Log(text)
+	}
 	slices.SortFunc(s.failed, func(a, b *T) int { return cmp.Compare(a.seed, b.seed) })
 	for i, failed := range s.failed {
 		switch {

@@ -32,6 +32,9 @@ type T struct {
 	drive      *Attempt            // nil unless a tool drives the test
 	outage     bool                // clients need not be served
 
+	chances  map[string]int // of each check to fail
+	untested string         // why no check had one
+
 	failed, skipped bool
 	differs         bool                // from the first run of the seed
 	wrong           []checker.Operation // the operation with a wrong answer, if any, and those that contradict it
@@ -97,6 +100,12 @@ func (t *T) judge() {
 			fail(text)
 		}
 	}
+	for _, l := range t.logs {
+		if text := l.unreadable(); text != "" && !t.failed {
+			fail(text)
+		}
+	}
+	t.weigh()
 	t.compare()
 }
 

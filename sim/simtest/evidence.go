@@ -1,0 +1,114 @@
+package simtest
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/sim/record"
+)
+
+var strict = flag.Bool("sim.strict", false, "also fail if a log has only reads, or only writes")
+
+// evidence is what the checks of some seeds have tested.
+type evidence struct {
+	chances  map[string]int // by check
+	untested uint64         // number of seeds in which no check had a chance to fail
+	vain     uint64         // those of them in which the clients tried to give it one
+	first    *T             // the lowest untested seed
+}
+
+// weigh counts the chances of all checks of a seed, and notes why there was none.
+func (t *T) weigh() {
+	t.chances = map[string]int{}
+	for _, w := range t.worlds {
+		for check, n := range w.Chances() { // order-free: sums
+			t.chances[check] += n
+		}
+	}
+	for _, l := range t.logs {
+		if l.result.Chances > 0 {
+			t.chances[l.result.Check] += l.result.Chances
+		}
+	}
+	if len(t.chances) == 0 && len(t.logs) > 0 {
+		t.untested = t.logs[0].result.Evidence
+	}
+}
+
+// isOneSided reports whether the clients did not even try both to change something and to observe it.
+// Such a log serves stories and the player, and the test has other assertions.
+func (l *Log) isOneSided() bool {
+	ops := l.History().Ops
+	if l.model.Name == checker.Lock.Name {
+		return !slices.ContainsFunc(ops, func(op checker.Operation) bool { return op.Client != ops[0].Client })
+	}
+	changes := func(op checker.Operation) bool { return !isRead(op) }
+	return !slices.ContainsFunc(ops, isRead) || !slices.ContainsFunc(ops, changes)
+}
+
+func isRead(op checker.Operation) bool { return op.Op == "read" || op.Op == "get" || op.Op == "dequeue" }
+
+// unreadable returns a text if writes were acknowledged, but all reads since the faults were undone have failed.
+func (l *Log) unreadable() string {
+	const few = 4 // reads that can fail while the servers start
+	if len(l.t.worlds) != 1 || l.t.outage {
+		return ""
+	}
+	writes, failures := 0, 0
+	for _, op := range l.History().Ops {
+		switch ok := op.Outcome == checker.OutcomeOK; {
+		case !isRead(op):
+			if ok {
+				writes++
+			}
+		case op.Call < int64(l.t.worlds[0].healed) || op.Return == checker.Never:
+		case ok:
+			return ""
+		default:
+			failures++
+		}
+	}
+	if writes == 0 || failures <= few {
+		return ""
+	}
+	return fmt.Sprintf("acknowledged data could never be read again: the last %d reads failed\n"+
+		"hint: if the outage is intended, call AllowOutage", failures)
+}
+
+func (e *evidence) add(t *T) {
+	if e.chances == nil {
+		e.chances = map[string]int{}
+	}
+	for check, n := range t.chances { // order-free: sums
+		e.chances[check] += n
+	}
+	if t.untested == "" || t.Failed() {
+		return
+	}
+	e.untested++
+	if *strict || !t.outage && slices.ContainsFunc(t.logs, func(l *Log) bool { return !l.isOneSided() }) {
+		e.vain++
+	}
+	if e.first == nil || t.seed < e.first.seed {
+		e.first = t
+	}
+}
+
+// verdict describes the evidence of some seeds. They fail if most were not tested.
+func (e *evidence) verdict(seeds uint64) (text string, fails bool) {
+	var lines []string
+	for _, check := range slices.Sorted(maps.Keys(e.chances)) {
+		lines = append(lines, fmt.Sprintf("%s: %s to fail", check, record.Count(e.chances[check], "chance")))
+	}
+	if t := e.first; t != nil {
+		lines = append(lines,
+			fmt.Sprintf("not tested: %d of %d seeds, such as seed %d: %s", e.untested, seeds, t.seed, t.untested),
+			"hint: let clients read what they have written, or count the chances of your own checks with World.Chance",
+			fmt.Sprintf("reproduce: %s -sim.seed=%d", t.test.command, t.seed))
+	}
+	return strings.Join(lines, "\n"), 2*e.vain > seeds
+}
