@@ -19,13 +19,20 @@ type T interface {
 
 // Require fails the test unless the check returns OK. An unknown verdict also fails the test. The
 // failure message names the offending operation. Require saves the history in testdata/histories
-// under the name of the test, and for a violation also an interactive picture.
+// under the name of the test, and for a violation also an interactive picture. Otherwise it logs
+// the [Result.Evidence], if t has the method Logf.
 //
 //	checker.Require(t, rec.History(), checker.Linearizable{Model: checker.Register})
 func Require(t T, h History, check Check) {
 	t.Helper()
 	r := check.Check(h, Limits{})
 	if r.Verdict == OK {
+		if log, ok := t.(interface{ Logf(string, ...any) }); ok && r.Evidence != "" {
+			if r.Chances == 0 {
+				r.Verdict = NotTested
+			}
+			log.Logf("%s: %s", r.title(), r.Evidence)
+		}
 		return
 	}
 	const width = 100

@@ -26,7 +26,8 @@ func (p program) checkCommand() *cobra.Command {
 		Long: `Check whether a history of client operations is consistent: linearizable or, if the operations are
 transactions, serializable. --check asks for another guarantee. The file holds JSON lines as written by
 orrery run --history, or a history of Jepsen, as EDN, JSON or text. If FILE is -, JSON lines from
-standard input are checked while they arrive. Exit codes: 0 ok, 1 violated, 2 unknown, 64 error.
+standard input are checked while they arrive. Exit codes: 0 ok, 1 violated, 2 unknown or not
+tested, 64 error. A history is not tested if no read in it had to see a write.
 
 Checks
 ` + checkList() + `
@@ -284,13 +285,21 @@ func keyRule(name string) (checker.KeyRule, error) {
 
 // judged prints the result. The exit codes are the same as for runs.
 func judged(c *cobra.Command, r checker.Result, asJSON bool, picture string) error {
+	if r.Verdict == checker.OK && r.Evidence != "" && r.Chances == 0 {
+		r.Verdict, r.Holds = checker.NotTested, nil
+		r.Hint = "a store that loses data could give the same answers: record reads of what was written"
+	}
 	if asJSON {
 		if err := writeJSON(c.OutOrStdout(), r); err != nil {
 			return err
 		}
 	} else {
 		const width = 100
-		fmt.Fprint(c.OutOrStdout(), r.Report(width))
+		title, rest, _ := strings.Cut(r.Report(width), "\n")
+		if r.Verdict == checker.OK || r.Verdict == checker.NotTested {
+			title += "\nevidence: " + r.Evidence
+		}
+		fmt.Fprint(c.OutOrStdout(), title+"\n"+rest)
 	}
 	var err error
 	switch {

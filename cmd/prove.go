@@ -4,9 +4,9 @@ package cmd
 
 import (
 	"fmt"
-	"io"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -30,7 +30,10 @@ func (p program) proveCommand() *cobra.Command {
 result says how rare failures must be. By default, 299 runs show with 95% confidence that fewer than
 1% of all seeds fail.
 
-The scenario can be a saved failure. Its run must now end ok.`,
+Only runs that could have failed count: their faults had an effect, and a check judged the answers.
+Other seeds are replaced. The result lists the workload, the faults and the checks that it covers.
+
+The scenario can be a saved failure. Its seed runs first, and must not fail any more.`,
 		Example: p.examples(
 			example{"prove raft/leader-crash", ""},
 			example{"prove raft/leader-crash --below 5% --from 1000", "59 runs, from seed 1000 on"},
@@ -55,21 +58,29 @@ The scenario can be a saved failure. Its run must now end ok.`,
 				from = first + rand.Uint64N(last-first)
 			}
 			fixed := *scenario
-			fixed.Expect, fixed.Check = sim.OK, ""
+			fixed.Expect = sim.OK
+			if scenario.Expect == sim.Stuck && scenario.Check == "" && slices.Contains(scenario.Checks, "progress") {
+				fixed.Check = "progress"
+			}
 			runs := uint64(math.Ceil(math.Log1p(-sure) / math.Log1p(-rate)))
 			sweep := scenarios.Sweep{Scenario: &fixed, Options: o, From: from, To: from + runs - 1, Workers: workers, Stop: 1}
+			sweep.Proof = true
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
 			}
-			sum, took, err := p.sweep(c, sweep, false, "")
-			if err != nil {
+			result := proof{below: below, confidence: confidence, sure: sure}
+			if err := result.run(p, c, sweep); err != nil {
 				return err
 			}
-			err = printSummary(c, sum, asJSON, took)
-			if !asJSON && sum.Done > 0 {
-				writeProof(c.OutOrStdout(), sum, sure, confidence, below)
+			if asJSON {
+				err = writeJSON(c.OutOrStdout(), result)
+			} else {
+				err = result.write(c.OutOrStdout(), sweep)
 			}
-			return err
+			if result.Proved {
+				return err
+			}
+			return ended(c, result.code, err)
 		},
 	}
 	c.Flags().StringVar(&below, "below", "1%", "`RATE` the share of failing seeds to rule out")
@@ -89,18 +100,4 @@ func percentage(flag, text string) (float64, error) {
 		return 0, fmt.Errorf("--%s %s: expected a percentage such as 5%%", flag, text)
 	}
 	return v / 100, nil
-}
-
-// writeProof writes the conclusion. If the rate of failures were p, n runs would all end ok with the probability
-// (1-p)^n. So the highest rate that is still possible solves (1-p)^n = 1-confidence. For 95%, it is about 3/n.
-func writeProof(out io.Writer, s *scenarios.Summary, sure float64, confidence, below string) {
-	if !s.OK() {
-		fmt.Fprintf(out, "\nNot fixed: %d of %d new seeds failed.\n", s.Failed, s.Done)
-		return
-	}
-	if uint64(s.Done) <= s.To-s.From { // interrupted
-		possible := -math.Expm1(math.Log1p(-sure) / float64(s.Done))
-		below = fmt.Sprintf("%.1f%%", math.Ceil(1000*possible)/10)
-	}
-	fmt.Fprintf(out, "\nWith %s confidence, fewer than %s of all seeds fail.\n", confidence, below)
 }

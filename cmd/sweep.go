@@ -3,6 +3,7 @@
 package cmd
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -31,7 +32,8 @@ func (p program) sweepCommand() *cobra.Command {
 		Use:   "sweep SCENARIO",
 		Short: "run a scenario with many seeds",
 		Long: `Run a scenario with many seeds, on all cores, and list the seeds that did not end as expected,
-grouped by cause.
+grouped by cause. Seeds whose checks had no chance to fail are listed apart. They fail the sweep if they
+are the majority.
 Ctrl-C stops early and prints the results so far; --resume continues, even after a crash or a power
 loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 		Example: p.examples(
@@ -180,13 +182,21 @@ func printSummary(c *cobra.Command, s *scenarios.Summary, asJSON bool, took time
 	if s.OK() {
 		return nil
 	}
+	if s.Failed == 0 {
+		return ended(c, sim.Unknown.ExitCode(), errors.New("most seeds were not tested"))
+	}
+	return exit(worstCode(s))
+}
+
+// worstCode returns the exit code of the worst outcome that was not expected.
+func worstCode(s *scenarios.Summary) int {
 	code := sim.Violated
 	for st := sim.Violated; st <= sim.Crashed; st++ {
 		if s.Outcomes[st.String()] > 0 && st.String() != s.Expected {
 			code = st
 		}
 	}
-	return exit(code.ExitCode())
+	return code.ExitCode()
 }
 
 // worthNoting: a sweep notes what at least one seed in this many could not have shown.
@@ -227,6 +237,7 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 			fmt.Fprintf(out, "  note: with %d of %d seeds, %s\n", seeds, s.Done, text)
 		}
 	}
+	writeNotTested(out, s)
 	if s.Failed > 0 {
 		fmt.Fprintf(out, "\nfailures (expected: %s)\n", s.Expected)
 	}
@@ -306,6 +317,7 @@ func isTerminal(w io.Writer) bool {
 func (p *progress) elapsed() time.Duration { return time.Since(p.started) }
 
 func (p *progress) show(s *scenarios.Summary) {
+	p.total = max(p.total, s.To-s.From+1) // a proof replaces seeds that were not tested
 	p.update(uint64(s.Done), fmt.Sprintf(", %d failed", s.Failed))
 }
 

@@ -22,7 +22,8 @@ const (
 //
 // Any change of code can move events, so that the saved seed misses a bug that is still there. If a saved failure
 // does not show, Replay therefore tries at least 300 seeds, on all cores. It returns the report of the lowest seed
-// that fails, or else that of the saved seed. The notes of the report say what happened. There is no search if
+// that fails, or else that of the saved seed, or of the lowest seed that is ok if the saved one was not tested.
+// The notes of the report say what happened. There is no search if
 // the options change the run. If ctx ends first, Replay returns its error.
 func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 	o.Context = ctx
@@ -38,7 +39,7 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
 		return saved, nil
 	}
-	found, note, err := sweep.searchFailure(ctx)
+	found, note, err := sweep.searchFailure(ctx, saved.NotTested && s.Expect == sim.OK)
 	if err != nil {
 		return nil, err
 	}
@@ -51,9 +52,14 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 }
 
 // searchFailure returns the report of the lowest seed that shows the saved failure, or nil, and a sentence about it.
-func (s Sweep) searchFailure(ctx context.Context) (found *Report, note string, err error) {
+// Without a failure, it returns the lowest seed that is ok if the saved seed needs a substitute.
+func (s Sweep) searchFailure(ctx context.Context, substitute bool) (found *Report, note string, err error) {
 	var events, unknown uint64
+	var tested *Report
 	s.Each = func(r *Report) {
+		if substitute && r.Outcome() == sim.OK && (tested == nil || r.Seed < tested.Seed) {
+			tested = r
+		}
 		events += r.Events
 		if r.Outcome() == sim.Unknown {
 			unknown++
@@ -79,7 +85,7 @@ func (s Sweep) searchFailure(ctx context.Context) (found *Report, note string, e
 	if unknown > 0 {
 		note += fmt.Sprintf(", but %d of them ended unknown", unknown)
 	}
-	return nil, note, nil
+	return tested, note, nil
 }
 
 // isSavedFailure reports whether the scenario stands for a run that failed. A file that expects ok and has no

@@ -24,6 +24,10 @@ type Sweep struct {
 	Workers  int     // runs at the same time; 0 is one per core
 	Stop     int     // stop after this many failures; 0 is never
 
+	// Proof counts only runs that test the answers to clients and the check of a saved failure, with faults
+	// that have an effect. Each other seed is [NotTested], and one more seed after To takes its place.
+	Proof bool
+
 	Done []Seed // results of an earlier sweep: these seeds do not run again
 
 	// Worker starts a worker, such as a process, that runs seeds. It is called once for each of
@@ -60,7 +64,9 @@ type Seed struct {
 	Idle    []string `json:"idle_faults,omitempty"` // as in the report
 	Served  []Served `json:"served,omitempty"`
 
-	Untested []string `json:"untested,omitempty"`
+	Untested       []string   `json:"untested,omitempty"`
+	UntestedChecks []string   `json:"untested_checks,omitempty"`
+	Covers         []Coverage `json:"covers,omitempty"` // in a proof
 }
 
 // Nondeterministic is the outcome of a seed that did not repeat exactly.
@@ -84,6 +90,11 @@ type Summary struct {
 
 	Served   []Served       `json:"served,omitempty"`   // by all seeds
 	Untested map[string]int `json:"untested,omitempty"` // what seeds could not have shown, and the number of those seeds
+
+	Tested         int            `json:"tested"`                    // number of seeds that passed or failed
+	NotTested      []Seed         `json:"not_tested,omitempty"`      // the lowest of the others
+	UntestedChecks map[string]int `json:"untested_checks,omitempty"` // number of tested seeds that gave a check no chance
+	Covers         []Coverage     `json:"covers,omitempty"`          // in a proof
 
 	Actions int    `json:"fault_actions,omitempty"`
 	Idle    int    `json:"idle_actions,omitempty"` // those without any effect
@@ -164,7 +175,7 @@ type queue struct {
 func (q *queue) take(ctx context.Context) (seed uint64, ok bool) {
 	q.lock.Lock()
 	defer q.lock.Unlock()
-	for ctx.Err() == nil && q.next >= q.From && q.next <= q.To { // after the highest possible seed, next is 0
+	for ctx.Err() == nil && q.next >= q.From && q.next <= q.sum.To { // after the highest possible seed, next is 0
 		q.next++
 		if seed = q.next - 1; !q.done[seed] {
 			return seed, true
@@ -199,6 +210,9 @@ func (q *queue) collect(ctx context.Context, r Seed) {
 		return
 	}
 	q.sum.add(r)
+	if q.Proof && r.Outcome == NotTested {
+		q.replace()
+	}
 	if q.Found != nil {
 		q.Found(r)
 	}
@@ -287,6 +301,7 @@ func (s Sweep) once(seed uint64, stop func() bool) (Seed, *Report) {
 	if r.Failed {
 		r.Reason, r.Command, r.Kind = report.Reason, report.Command, report.kind()
 	}
+	s.weigh(&r, report)
 	if seed%twiceEvery == 0 && report.Hash != "" {
 		r.Twice, r.Whole = true, report.whole()
 	}
@@ -363,6 +378,7 @@ func (r *Report) whole() string { return fmt.Sprintf("%016x", sim.Digest(r.text(
 
 func (s *Summary) add(r Seed) {
 	s.Done++
+	s.addTested(r)
 	s.Events += r.Events
 	s.Outcomes[r.Outcome]++
 	s.Actions += r.Actions
@@ -391,8 +407,8 @@ func (s *Summary) add(r Seed) {
 	}
 }
 
-// OK reports whether every seed ended as expected.
-func (s *Summary) OK() bool { return s.Failed == 0 }
+// OK reports whether no seed failed, and at least half were tested.
+func (s *Summary) OK() bool { return s.Failed == 0 && s.CheckTested() == nil }
 
 // Command returns the command that repeats a seed of the sweep.
 func (s Sweep) Command(seed uint64) string {

@@ -217,7 +217,7 @@ func sweep(sc *scenarios.Scenario, seeds uint64) error {
 	if err != nil {
 		return err
 	}
-	var errs []error
+	errs := []error{sum.CheckTested()}
 	for _, f := range sum.Failures {
 		errs = append(errs, fmt.Errorf("seed %d, %s, expected %s: %s\nreproduce: %s", f.Seed, f.Outcome, sum.Expected, f.Reason, f.Command))
 	}

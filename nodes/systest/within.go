@@ -32,6 +32,7 @@ func sweepWithin(ctx context.Context, s *scenarios.System, total time.Duration, 
 			return err
 		}
 		done += sum.Done
+		errs = append(errs, sum.CheckTested())
 		logf("%s: %d further seeds, %d failed", sc.FullName(), sum.Done, sum.Failed)
 		for _, f := range sum.Failures {
 			errs = append(errs, fmt.Errorf("%s, seed %d, %s, expected %s: %s\nreproduce: %s",

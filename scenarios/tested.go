@@ -1,0 +1,93 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/orrery-sim/orrery/checker"
+)
+
+// NotTested is the outcome of a seed whose checks had no chance to fail. It neither passes nor fails.
+const NotTested = "not tested"
+
+// Coverage says how well the runs of a proof have tested one check.
+type Coverage struct {
+	Check   string `json:"check"`
+	Runs    int    `json:"runs"`              // that tested it
+	Chances int    `json:"chances,omitempty"` // in all of them; 0 if the check does not count
+}
+
+// weigh adds to the result of a seed what its run has tested.
+func (s Sweep) weigh(r *Seed, report *Report) {
+	why := ""
+	switch {
+	case report.NotTested && !report.AsExpected():
+		why = report.Reason
+	case s.Proof && !r.Failed:
+		why = report.doubt
+	}
+	if why != "" {
+		r.Outcome, r.Failed, r.Reason, r.Command, r.Kind = NotTested, false, why, report.Command, ""
+		if s.Proof { // another run takes its place
+			r.Actions, r.Idle, r.Untested = 0, nil, nil
+		}
+		return
+	}
+	r.UntestedChecks = report.ChecksWith(checker.NotTested)
+	if !s.Proof {
+		return
+	}
+	for _, c := range report.Checks {
+		if c.Verdict == checker.OK {
+			r.Covers = append(r.Covers, Coverage{c.Check, 1, *cmp.Or(c.Chances, new(0))})
+		}
+	}
+}
+
+// addTested adds what a seed has tested.
+func (s *Summary) addTested(r Seed) {
+	if r.Outcome == NotTested {
+		s.NotTested = append(s.NotTested, r)
+		slices.SortFunc(s.NotTested, func(a, b Seed) int { return cmp.Compare(a.Seed, b.Seed) })
+		s.NotTested = s.NotTested[:min(len(s.NotTested), keptFailures)]
+		return
+	}
+	s.Tested++
+	for _, name := range r.UntestedChecks {
+		if s.UntestedChecks == nil {
+			s.UntestedChecks = map[string]int{}
+		}
+		s.UntestedChecks[name]++
+	}
+	for _, c := range r.Covers {
+		i, found := slices.BinarySearchFunc(s.Covers, c, func(a, b Coverage) int { return cmp.Compare(a.Check, b.Check) })
+		if !found {
+			s.Covers = slices.Insert(s.Covers, i, Coverage{Check: c.Check})
+		}
+		s.Covers[i].Runs += c.Runs
+		s.Covers[i].Chances += c.Chances
+	}
+}
+
+// CheckTested returns an error if most seeds were not tested.
+func (s *Summary) CheckTested() error {
+	untested := s.Outcomes[NotTested]
+	if 2*untested <= s.Done || len(s.NotTested) == 0 {
+		return nil
+	}
+	first := s.NotTested[0]
+	return fmt.Errorf("%d of %d seeds were not tested, such as seed %d: %s\nreproduce: %s",
+		untested, s.Done, first.Seed, first.Reason, first.Command)
+}
+
+// replace adds a seed to a proof for one that was not tested. It gives up if fewer than one seed in ten is tested.
+func (q *queue) replace() {
+	const enough, oneIn = 30, 10
+	if q.sum.Done >= enough && q.sum.Tested*oneIn < q.sum.Done || q.sum.To == math.MaxUint64 {
+		q.cancel()
+		return
+	}
+	q.sum.To++
+}
