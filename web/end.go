@@ -223,6 +223,15 @@ func (r *recorder) named(s scenarios.Sentence) (list []int) {
 func result(report *scenarios.Report) Sentence {
 	s := Sentence{At: micros(report.At), From: micros(report.At), To: micros(report.At), Kind: kindEnd, Text: "Result: all checks passed."}
 	var facts []string
+	switch passed, all := len(report.ChecksWith(checker.OK)), len(report.Checks); {
+	case all == 0:
+		s.Text = "Result: this run has no checks."
+	case passed < all:
+		s.Text = fmt.Sprintf("Result: %s passed, %d not tested.", record.Count(passed, "check"), all-passed)
+	}
+	if report.Outcome() == sim.Unknown {
+		facts = append(facts, "Reason: "+report.Reason+".")
+	}
 	if report.Outcome() != sim.OK {
 		s.Text = "Result: " + report.Status + "."
 		for _, c := range report.Checks {
@@ -245,6 +254,9 @@ func result(report *scenarios.Report) Sentence {
 	}
 	if report.Longest > scenarios.Gap {
 		facts = append(facts, fmt.Sprintf("For %s, no client got an answer.", record.Duration(report.Longest)))
+	}
+	if report.Outcome() == sim.OK {
+		facts = append(facts, story.Evidence(report)...)
 	}
 	s.Why = cmp.Or(strings.Join(facts, " "), report.Reason)
 	return s

@@ -18,6 +18,12 @@ func Verdict(p tape.Progress) (string, draw.Ink) {
 		return fmt.Sprintf("running %.0f%%", 100*float64(p.At)/float64(max(p.End, 1))), draw.Dim
 	case r == nil:
 		return "stopped", draw.Dim
+	case r.NotTested:
+		return "? not tested", draw.Unknown
+	case r.Status == "ok" && len(r.Checks) == 0:
+		return "no checks", draw.Unknown
+	case r.Status == "ok" && len(r.ChecksWith(checker.NotTested)) > 0:
+		return fmt.Sprintf("✓ ok, %d not tested", len(r.ChecksWith(checker.NotTested))), draw.Good
 	case r.Status == "ok":
 		return "✓ ok", draw.Good
 	case r.Status == "unknown":

@@ -218,6 +218,11 @@ func (s *Screen) ask() {
 			if len(found.Sentences) < 2 { // a single sentence tells less than the timeline
 				found.Sentences = story.Timeline(t.Run, report)
 			}
+			if out := report.Outcome(); out == sim.OK || out == sim.Unknown {
+				if text := strings.Join(story.Evidence(report), " "); text != "" {
+					found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
+				}
+			}
 			return func() { about.Story = *found }
 		})
 	}

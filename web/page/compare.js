@@ -56,7 +56,7 @@ export class Compare {
     };
     this.table.replaceChildren(h('table', {},
       h('thead', {}, h('tr', {}, h('td'), ...columns.map((c, i) => h('th', { scope: 'col' }, svg('svg', { width: 34, height: 8, 'aria-hidden': 'true' }, svg('path', { class: 'curve' + i, d: 'M0 4H34' })), h('b', {}, c.value))))),
-      h('tbody', {}, h('tr', {}, h('th', { scope: 'row' }, 'all checks'), ...columns.map(verdict)),
+      h('tbody', {}, h('tr', {}, h('th', { scope: 'row' }, 'verdict'), ...columns.map(verdict)),
         ...rows.filter(r => r.Name !== 'verdict').map(r => h('tr', {}, h('th', { scope: 'row' }, r.Name), ...r.Texts.map((text, i) => {
           const bar = h('i', { class: 'bar' + i });
           bar.style.width = `${100 * Math.abs(r.Values[i]) / share(r.Values)}%`;
