@@ -28,7 +28,8 @@ of all seeds, and the range if they differ. The last column is the same number w
 a name, replay all.
 
 The runs are models of the pattern behind an outage, not of the systems that failed. Some settings were
-chosen so that a number fits. Such numbers are marked, and prove nothing.`,
+chosen so that a number fits. Such numbers are marked, and prove nothing. A number that a run without
+faults also meets is marked as a control.`,
 		Example: p.examples(
 			example{"museum --seeds 20", ""},
 			example{"museum replica/redis-2013", "one of them"},
@@ -159,6 +160,7 @@ func writeVerdicts(out io.Writer, list []*museum.Replay) {
 		fmt.Fprintln(out, "No scenario has published numbers.")
 		return
 	}
-	all := count[museum.Predicted] + count[museum.Fitted] + count[museum.Differs]
-	fmt.Fprintf(out, "%s: %d predicted, %d fitted, %d not met\n", record.Count(all, "number"), count[museum.Predicted], count[museum.Fitted], count[museum.Differs])
+	all := count[museum.Predicted] + count[museum.Control] + count[museum.Fitted] + count[museum.Differs]
+	fmt.Fprintf(out, "%s: %d predicted, %s, %d fitted, %d not met\n", record.Count(all, "number"),
+		count[museum.Predicted], record.Count(count[museum.Control], "control"), count[museum.Fitted], count[museum.Differs])
 }

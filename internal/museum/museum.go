@@ -28,7 +28,7 @@ type Compared struct {
 	Band      [2]float64 `json:"band"`
 	Measured  *Spread    `json:"measured"` // nil if no run has it
 	Cured     *Spread    `json:"cured,omitempty"`
-	Verdict   string     `json:"verdict"`
+	Verdict   string     `json:"verdict"` // predicted, control, fitted or differs
 
 	Number *scenarios.Number `json:"-"`
 }
@@ -44,7 +44,8 @@ type Spread struct {
 const (
 	Predicted = "predicted"
 	Differs   = "differs"
-	Fitted    = "fitted" // it agrees, because a setting was chosen for that
+	Fitted    = "fitted"  // it agrees, because a setting was chosen for that
+	Control   = "control" // it agrees, but so does a run without faults
 )
 
 // Sweep runs a scenario with all seeds, and passes each report to a function.
@@ -84,7 +85,27 @@ func Run(systems scenarios.Catalog, s *scenarios.Scenario, runs Sweep) (*Replay,
 			n.Means, n.Value, [2]float64{n.Low, n.High}, measured[i], cured[i], verdict, n,
 		})
 	}
-	return r, nil
+	return r, r.markControls(s, runs)
+}
+
+// markControls takes the verdict Predicted from the numbers that the scenario also meets without its faults.
+func (r *Replay) markControls(s *scenarios.Scenario, runs Sweep) error {
+	if !slices.ContainsFunc(r.Numbers, func(n Compared) bool { return n.Verdict == Predicted }) {
+		return nil
+	}
+	calm := *s
+	calm.Faults, calm.Storm = nil, nil
+	calm.Objectives, calm.Checks, calm.Check = nil, nil, "" // they can refer to the faults
+	measured, err := spreads(&calm, s.Published.Numbers, runs)
+	if err != nil {
+		return fmt.Errorf("%s without faults: %w", s.FullName(), err)
+	}
+	for i, m := range measured {
+		if n := &r.Numbers[i]; n.Verdict == Predicted && m != nil && n.Number.Agrees(m.Median) {
+			n.Verdict = Control
+		}
+	}
+	return nil
 }
 
 // spreads runs a scenario with all seeds, and returns a spread for each number. It is nil if no run has the number.

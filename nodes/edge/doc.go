@@ -27,7 +27,7 @@
 // wins, and the site if both are equal. So it does not matter whose clock is right.
 //
 // The cloud cannot know whether a silent site still works. After the time takeover, it controls the valve itself. The
-// default is how long Kubernetes waits until it replaces the pods of a lost machine: 40s and then 5m. The new controller has a
+// default is about how long Kubernetes waits until it replaces the pods of a lost machine. The new controller has a
 // higher epoch, and the valve refuses lower ones. When the site is back, it gets the valve back.
 //
 // # What it survives

@@ -15,6 +15,6 @@ published:
   source: https://status.cloud.google.com/incidents/ow5i3PPK96RduMcb1SsW
   kind: told
   second: 1m
-  fitted: As in google-2025, with a tenth of the tasks.
+  fitted: As in google-2025, with a tenth of the tasks. The fault lasts for the 40 minutes of the report.
   numbers:
-    - {means: 'outage of small regions, which recovered first, after 40 minutes', of: recovery, value: 40m, band: 40m-1h}
+    - {means: 'outage of small regions, which recovered first, after 40 minutes', of: recovery, value: 40m, band: 40m-1h, fitted: true}

@@ -17,8 +17,8 @@ published:
   source: https://aws.amazon.com/message/101925/
   kind: told
   second: 1m
-  fitted: An operator repairs the record after the time in the report.
+  fitted: An operator repairs the record after the time in the report. Until then, the model lets each lookup fail.
   cure: dns/aws-2025-cure
   numbers:
-    - {means: failed lookups until the repair, of: failed during 35s-187s, value: 100%, band: 95%-100%}
+    - {means: failed lookups until the repair, of: failed during 35s-187s, value: 100%, band: 95%-100%, fitted: true}
     - {means: time without an address, of: longest-outage, value: 2h37m, band: 2h30m-2h45m, fitted: true}

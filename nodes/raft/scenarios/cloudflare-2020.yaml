@@ -16,7 +16,7 @@ published:
   source: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/
   kind: told
   fitted: >-
-    Nothing. In the report, one server and the leader cannot reach each other. In the model, the third server then takes over within seconds.
+    The fault itself. In the report, one server and the leader cannot reach each other. In the model, the third server then takes over within seconds.
     So here, the switch drops more: one server can send, but not receive.
   cure: raft/cloudflare-2020-cure
   numbers:
