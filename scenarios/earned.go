@@ -107,7 +107,7 @@ func (r *Run) doubt(rep *Report) string {
 	s := r.Scenario
 	isSaved := func(res Result) bool { return res.Check == s.Check }
 	if why := cmp.Or(noneTested(rep.Checks, isSaved), noneTested(rep.Checks, judgesAnswers)); why != "" {
-		return "not tested: " + why
+		return "no chance to fail: " + why
 	}
 	matters := func(res Result) bool {
 		return res.Verdict == checker.OK &&
@@ -118,7 +118,9 @@ func (r *Run) doubt(rep *Report) string {
 		return noCheck
 	case (len(r.faults) > 0 || s.Storm != nil) && len(rep.Idle) >= rep.Actions:
 		return noHit
-	case slices.Contains(rep.Untested, noReadAcross):
+	case !rep.storm && len(rep.Idle) > 0:
+		return rep.Idle[0]
+	case slices.Contains(rep.Untested, noReadAcross) && (s.Check == "" || s.Check == linearizable.Name):
 		return noReadAcross
 	case slices.Contains(rep.Untested, noAnswer) && s.Check == "":
 		return noAnswer
@@ -174,7 +176,7 @@ func (r *Run) hidesLoss() bool {
 // stopping are the faults that take the memory of a node.
 var stopping = []string{"crash", "kill", "terminate", "out-of-memory", "power-loss", "wipe", "restart"}
 
-// crashes returns the times at which faults took the memory of a server.
+// crashes returns the times at which faults took the memory of a server. At the start, it has none.
 func (r *Run) crashes() []time.Duration {
 	var times []time.Duration
 	isServer := func(name string) bool {
@@ -184,7 +186,7 @@ func (r *Run) crashes() []time.Duration {
 	for _, e := range r.Faults.Log() {
 		verb, nodes, _ := strings.Cut(e.Text, " ")
 		stops := slices.Contains(stopping, verb)
-		if stops && !e.Undo && e.Skipped == "" && slices.ContainsFunc(strings.Fields(nodes), isServer) {
+		if stops && e.At > 0 && !e.Undo && e.Skipped == "" && slices.ContainsFunc(strings.Fields(nodes), isServer) {
 			times = append(times, e.At)
 		}
 	}

@@ -74,7 +74,8 @@ func Roles(leader, followers scenarios.Role) []scenarios.Role {
 func Checks(promises ...Promise) []scenarios.Check {
 	var checks []scenarios.Check
 	for _, promise := range promises {
-		check := scenarios.Check{Name: promise.Name, Claim: promise.Claim}
+		check := scenarios.Check{Name: promise.Name, Claim: promise.Claim, Chance: promise.chance()}
+		check.Count = func(r *scenarios.Run) int { return oracle(r.Cluster).count(promise.Invariants) }
 		check.Watch = func(r *scenarios.Run) { oracle(r.Cluster).Enforce(promise) }
 		switch promise.Invariants {
 		case AcknowledgedWrites:
@@ -84,7 +85,7 @@ func Checks(promises ...Promise) []scenarios.Check {
 			}
 			check.Judge = func(r *scenarios.Run) scenarios.Result { return oracle(r.Cluster).judgeWrites() }
 		case CatchUp:
-			check.AtEnd = true
+			check.AtEnd, check.Liveness = true, true
 			check.Watch = func(r *scenarios.Run) {
 				o := oracle(r.Cluster)
 				r.World.At(r.Scenario.Run+r.Scenario.Settle/2, promise.Name+": every server must have the log so far at the end", o.setMark)

@@ -57,6 +57,7 @@ type Oracle struct {
 	enough    int                 // number of entries at which to forget some
 	members   []string            // as the newest leader knows
 	mark      mark
+	chances   chances
 }
 
 // commitment is the last entry that was committed in an epoch. The entry itself can be of an older epoch.
@@ -85,6 +86,7 @@ type observed struct {
 	at       Position // the entry that it applied last
 	sum      uint64   // digest of its state after that entry
 	applied  uint64   // the most entries that it ever applied
+	commits  uint64   // the most entries that it ever took for committed
 	promised View     // the state that the server has promised to remember
 	told     Position // the last entry that the server has acknowledged
 	when     struct{ promised, told scenarios.Earlier }
@@ -164,6 +166,10 @@ func (o *Oracle) Look(p *sim.Proc, s Server) {
 		o.members = now.Members
 		o.lead(p, name, &now)
 	}
+	if now.Committed > was.commits && now.Committed <= o.committed.Length {
+		o.chances.commits++
+	}
+	was.commits = max(was.commits, now.Committed)
 	o.commit(p, name, &now)
 	at := now.Log.At(now.Applied)
 	if at == was.at && now.Sum == was.sum {
@@ -185,6 +191,8 @@ func (o *Oracle) Look(p *sim.Proc, s Server) {
 	}
 	if _, known := o.states[at]; !known {
 		o.carriesOut(p, s, &now.Log, at)
+	} else if at.Index > 0 {
+		o.chances.states++
 	}
 	o.states[at] = now.Sum
 	if e, ok := o.entries[at]; ok && now.Applied > was.applied && !now.Leads {
@@ -203,6 +211,9 @@ func (o *Oracle) Apply(p *sim.Proc, index uint64) {
 // booted compares the data on a restarted server's disk with its promises from before the crash.
 func (o *Oracle) booted(p *sim.Proc, was *observed, now *View) {
 	name := p.Node().Name()
+	if was.told.Index > 0 || was.promised.Epoch > 0 {
+		o.chances.restarts++
+	}
 	switch then := was.promised; {
 	case !now.Log.Has(was.told):
 		was.when.told.Text = fmt.Sprintf("acknowledges entry %d of %s %d", was.told.Index, o.Epoch, was.told.Epoch)
@@ -224,6 +235,9 @@ func (o *Oracle) compareLog(p *sim.Proc, was *observed, now *View) {
 	for i := max(was.log.Common(&now.Log)+1, now.First); i <= now.Durable; i++ {
 		at, here := now.Log.At(i), entry{was.Content(i), now.Log.Epoch(i - 1), p.World().Now(), was, p.World().Events()}
 		there, known := o.entries[at]
+		if known {
+			o.chances.entries++
+		}
 		switch name, first := p.Node().Name(), there.by; {
 		case !known:
 			o.entries[at] = here
@@ -277,6 +291,9 @@ func (o *Oracle) lead(p *sim.Proc, name string, now *View) {
 			}
 			return
 		}
+	}
+	if o.committed.Length > 0 {
+		o.chances.elections++
 	}
 	// A server can win an old epoch when later ones have begun, if the votes took long to arrive.
 	for _, c := range slices.Backward(o.commits) {
