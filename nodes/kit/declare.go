@@ -15,13 +15,15 @@ import (
 
 // Knobs lists the fields of the struct S as knobs. DownAfter becomes the knob down-after. The tags of a
 // field have its default and the rest of the knob. Fields are strings, numbers, booleans, durations,
-// distributions, and types with their own method UnmarshalText.
+// distributions, and types with their own method UnmarshalText. The tag draw:"1ms 5ms 20ms" lists the
+// values that dense storms try.
 func Knobs[S any]() []scenarios.Knob {
 	var knobs []scenarios.Knob
 	for _, f := range fields[S]() {
 		k := scenarios.Knob{
 			Name: kebab(f.Name), Default: f.Tag.Get("default"), Help: f.Tag.Get("help"),
 			Choices: strings.Fields(f.Tag.Get("choices")), Min: f.Tag.Get("min"), Max: f.Tag.Get("max"),
+			Draw: strings.Fields(f.Tag.Get("draw")),
 		}
 		if reflect.PointerTo(f.Type).Implements(reflect.TypeFor[encoding.TextUnmarshaler]()) {
 			k.Text = func(text string) error {
