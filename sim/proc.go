@@ -494,6 +494,7 @@ func (p *Proc) Log(format string, args ...any) {
 		f.text = fmt.Sprintf(format, args...)
 	}
 	p.w.emit(&f)
+	p.passMoment("log", f.text)
 }
 
 // Print adds a line of text to the events of the run, like [Proc.Log]. The hash of the run includes the
@@ -501,6 +502,7 @@ func (p *Proc) Log(format string, args ...any) {
 func (p *Proc) Print(text string) {
 	if !p.mustBeRunning().crashed() {
 		p.w.emit(&fact{kind: KindNote, node: p.node, cause: p.w.cause, sum: hashString(text), text: text})
+		p.passMoment("log", text)
 	}
 }
 

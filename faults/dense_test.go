@@ -1,0 +1,77 @@
+package faults_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/orrery-sim/orrery/faults"
+)
+
+const denseLength = 3 * time.Second
+
+// inDenseStorm returns a toy of five servers whose storm has not begun yet.
+func inDenseStorm(t *testing.T, seed uint64, budget string, families ...string) *toy {
+	t.Helper()
+	storm := faults.DefaultStorm
+	storm.Dense, storm.Families = true, families
+	var err error
+	if storm.Budget, err = faults.ParseBudget(budget); err != nil {
+		t.Fatal(err)
+	}
+	c := newToy(t, seed, 5)
+	c.plan = faults.NewPlan(c)
+	c.plan.AddStorm(&storm, denseLength)
+	return c
+}
+
+func TestDrawnFaultsRepeatADenseStorm(t *testing.T) {
+	const seeds = 30
+	drawn, atMoments, skipped := 0, 0, 0
+	for seed := range uint64(seeds) {
+		c := inDenseStorm(t, seed, "down all, power-loss all, loss 20%, delay 50ms, slow 10x, clock-jump 1s, disk all")
+		c.w.Run(denseLength)
+		if active := c.plan.Active(); len(active) > 0 {
+			t.Errorf("seed %d: %s outlasts the storm", seed, active[0].Fault)
+		}
+		again := newToy(t, seed, 5)
+		if _, err := c.plan.Drawn().Install(again); err != nil { // which also prints and parses each fault
+			t.Fatal(err)
+		}
+		if again.w.Run(denseLength); again.w.Hash() != c.w.Hash() {
+			t.Errorf("seed %d goes differently with its drawn faults:\n%s", seed, c.plan.Drawn())
+		}
+		drawn += len(c.plan.Drawn())
+		atMoments += strings.Count(c.plan.Drawn().String(), "s after n")
+		for _, e := range c.plan.Log() {
+			if e.Skipped != "" {
+				skipped++
+			}
+		}
+	}
+	if drawn < 2*seeds*int(denseLength.Seconds()) || atMoments == 0 || skipped*20 >= drawn {
+		t.Errorf("%d faults, %d at moments, %d skipped; want 2 a second, some, and under 5%%", drawn, atMoments, skipped)
+	}
+}
+
+func TestDenseStormKeepsBudgetAndFamilies(t *testing.T) {
+	most := 0
+	for seed := range uint64(20) {
+		c := inDenseStorm(t, seed, "down minority, slow 10x", "crash")
+		c.w.Invariant("budget", func() error {
+			down := slices.DeleteFunc(slices.Clone(c.servers), func(name string) bool { return c.w.Lookup(name).Up() })
+			most = max(most, len(down))
+			return nil
+		})
+		c.w.Run(denseLength)
+		for _, f := range c.plan.Drawn() {
+			if !slices.Contains([]string{"crash", "kill", "terminate", "restart"}, f.Step.(faults.Action).Name) {
+				t.Errorf("seed %d: %s is not of the family crash", seed, f)
+			}
+		}
+	}
+	if most != 2 {
+		t.Errorf("at most %d of 5 servers were down, want 2", most)
+	}
+}
