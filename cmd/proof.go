@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	engine "github.com/orrery-sim/orrery/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -34,7 +35,7 @@ func (pr *proof) run(p program, c *cobra.Command, sweep scenarios.Sweep) (err er
 	if seed := sweep.Scenario.Seed; seed != nil {
 		saved := sweep
 		saved.From, saved.To, saved.Proof = *seed, *seed, false
-		if pr.Summary, pr.took, err = p.sweep(c, saved, false, ""); err != nil {
+		if pr.Summary, pr.took, err = p.sweep(c, saved, engine.Config{}); err != nil {
 			return err
 		}
 		pr.Saved = fmt.Sprintf("seed %d: %s", *seed, strings.Join(outcomes(pr.Summary), ""))
@@ -43,7 +44,7 @@ func (pr *proof) run(p program, c *cobra.Command, sweep scenarios.Sweep) (err er
 			return nil
 		}
 	}
-	if pr.Summary, pr.took, err = p.sweep(c, sweep, false, ""); err != nil {
+	if pr.Summary, pr.took, err = p.sweep(c, sweep, engine.Config{}); err != nil {
 		return err
 	}
 	pr.conclude(int(sweep.To-sweep.From+1), c.Context().Err() != nil)

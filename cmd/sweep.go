@@ -25,9 +25,10 @@ import (
 
 func (p program) sweepCommand() *cobra.Command {
 	s := settings{program: p}
-	var seeds, share string
+	var seeds string
+	config := engine.Config{Journal: p.alone}
 	var workers, stop int
-	var asJSON, resume, strict, save bool
+	var asJSON, strict, save bool
 	c := &cobra.Command{
 		Use:   "sweep SCENARIO",
 		Short: "run a scenario with many seeds",
@@ -38,12 +39,16 @@ Ctrl-C stops early and prints the results so far; --resume continues, even after
 loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 		Example: p.examples(
 			example{"sweep raft/leader-crash --seeds 1-1000", ""},
+			example{"sweep raft/storm --within 60s", "as many seeds as fit into a minute"},
 			example{"sweep raft/minority-leader --mutant reads-without-quorum", "does a check catch this bug?"},
 		),
 		Args:              p.scenario,
 		ValidArgsFunction: p.scenarioNames,
 		RunE: func(c *cobra.Command, args []string) error {
 			from, to, err := seedRange(seeds)
+			if err == nil {
+				to, err = lastSeed(c, config.Within, to)
+			}
 			if err != nil {
 				return err
 			}
@@ -58,7 +63,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
 			}
-			sum, took, err := p.sweep(c, sweep, resume, share)
+			sum, took, err := p.sweep(c, sweep, config)
 			if err != nil {
 				return err
 			}
@@ -82,48 +87,28 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 	s.registerChanges(c)
 	s.registerUntil(c)
 	c.Flags().Var((*count)(&stop), "stop", "`N` stop after this many failures")
+	c.Flags().DurationVar(&config.Within, "within", 0, "`TIME` stop after this real time, such as 60s; without --seeds, run as many as fit")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the results as JSON")
 	registerStrict(c, &strict)
-	c.Flags().BoolVar(&resume, "resume", false, "continue the same sweep where it was interrupted")
-	c.Flags().StringVar(&share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address")
+	c.Flags().BoolVar(&config.Resume, "resume", false, "continue the same sweep where it was interrupted")
+	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address")
 	c.Flags().BoolVar(&save, "save", false, "reduce one failure of each cause and save it as a test in "+savedIn+", as shrink does")
 	return c
 }
 
 // sweep runs a sweep and prints failures when it finds them. The command line runs seeds in
 // processes of their own and keeps a journal; tests do neither.
-func (p program) sweep(c *cobra.Command, s scenarios.Sweep, resume bool, share string) (sum *scenarios.Summary, took time.Duration, err error) {
+func (p program) sweep(c *cobra.Command, s scenarios.Sweep, config engine.Config) (*scenarios.Summary, time.Duration, error) {
 	bar := newProgress(c.ErrOrStderr(), s.To-s.From+1)
-	s.Progress = bar.show
+	bar.within, s.Progress = config.Within, bar.show
 	if p.alone {
-		s.Worker = func() (scenarios.Worker, error) { return engine.NewWorker(s) }
+		s.Found = bar.found
 	}
-	if share != "" {
-		sum, err = engine.Shared(c.Context(), s, share, c.ErrOrStderr())
-		bar.end()
-		return sum, bar.elapsed(), err
-	}
-	if !p.alone {
-		sum, err = s.Run(c.Context())
-		bar.end()
-		return sum, bar.elapsed(), err
-	}
-	j, done, err := engine.OpenJournal(s, resume)
-	if err != nil { // such as a home folder that is missing or read-only
-		fmt.Fprintf(c.ErrOrStderr(), "orrery: --resume will not work: %v\n", err)
-	}
-	s.Done = done
-	s.Found = func(r scenarios.Seed) {
-		j.Add(r)
-		bar.found(r)
-	}
-	sum, err = s.Run(c.Context())
+	config.Processes, config.Notes = p.alone, bar
+	sum, err := engine.Run(c.Context(), s, config)
 	bar.end()
-	finished := err == nil && uint64(sum.Done) == s.To-s.From+1
-	if e := j.Close(finished); e != nil {
-		fmt.Fprintf(c.ErrOrStderr(), "orrery: --resume will not work: %v\n", e)
-	} else if err == nil && !finished && j != nil && c.Flags().Lookup("resume") != nil {
-		fmt.Fprintln(c.ErrOrStderr(), "orrery: to continue, repeat the command with --resume")
+	if err == nil && sum.Done == 0 && config.Within > 0 && c.Context().Err() == nil {
+		fmt.Fprintf(c.ErrOrStderr(), "orrery: no seed ended within %v\n", config.Within)
 	}
 	return sum, bar.elapsed(), err
 }
@@ -208,7 +193,7 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 		fmt.Fprintf(out, ", mutant %s", s.Mutant)
 	}
 	seeds := record.Count(s.Done, "seed")
-	if total := s.To - s.From + 1; uint64(s.Done) < total {
+	if total := s.To - s.From + 1; uint64(s.Done) < total && s.To != endless {
 		seeds = fmt.Sprintf("stopped after %d of %d seeds", s.Done, total)
 	}
 	fmt.Fprintf(out, ": %s in %.1fs", seeds, took.Seconds())
@@ -291,6 +276,7 @@ type progress struct {
 	out      io.Writer // nil unless it is a terminal
 	errs     io.Writer
 	total    uint64
+	within   time.Duration // after which the command ends, or 0
 	started  time.Time
 	shown    time.Time
 	failures int // printed
@@ -323,17 +309,30 @@ func (p *progress) show(s *scenarios.Summary) {
 
 // update shows how many runs are done, and what they found.
 func (p *progress) update(done uint64, found string) {
-	every, format := 100*time.Millisecond, "\r\x1b[K%d of %d runs, %.0f per second%s, %v left"
+	every, format := 100*time.Millisecond, "\r\x1b[K%s runs, %.0f per second%s, %v left"
 	if p.out == nil {
-		every, format = time.Minute, "%d of %d runs, %.0f per second%s, %v left\n"
+		every, format = time.Minute, "%s runs, %.0f per second%s, %v left\n"
 	}
 	if time.Since(p.shown) < every {
 		return
 	}
 	p.shown = time.Now()
 	rate := float64(done) / p.elapsed().Seconds()
-	left := time.Duration(float64(p.total-done) / rate * float64(time.Second))
-	fmt.Fprintf(p.errs, format, done, p.total, rate, found, left.Round(time.Second))
+	runs, left := fmt.Sprintf("%d of %d", done, p.total), float64(p.total-done)/rate
+	if p.total == endless {
+		runs = fmt.Sprint(done)
+	}
+	if p.within > 0 {
+		left = min(left, max(p.within-p.elapsed(), 0).Seconds())
+	}
+	fmt.Fprintf(p.errs, format, runs, rate, found, time.Duration(math.Round(left))*time.Second)
+}
+
+// Write prints a note in place of the line.
+func (p *progress) Write(note []byte) (int, error) {
+	p.end()
+	_, err := io.WriteString(p.errs, escaped(string(note)))
+	return len(note), err
 }
 
 // found prints a failure at once. In a log, short sweeps print theirs only at the end.

@@ -2,109 +2,128 @@ package sweep
 
 import (
 	"bufio"
-	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 
+	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// A Journal keeps the results of a sweep, one line per seed, so that --resume can go on after
-// an interruption, a crash or a power loss. Its name depends on the program, the scenario and
-// all settings: a changed program starts anew. A nil journal keeps nothing.
-type Journal struct {
-	path string
-	file *os.File
-	err  error // the first
+// Header is the first line of a journal. Each further line has the result of a seed.
+type Header struct {
+	Format   int               `json:"format"` // 0 if the journal has no header, and so no identity
+	Scenario string            `json:"scenario"`
+	From     uint64            `json:"from"`
+	To       uint64            `json:"to"`
+	Identity identity.Identity `json:"identity"`
 }
 
-// journalPath returns the file of a sweep in the user's cache folder.
-func journalPath(s scenarios.Sweep) (string, error) {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return "", err
-	}
-	program, err := os.Executable()
-	if err != nil {
-		return "", err
-	}
-	f, err := os.Open(program)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	sum := sha256.New()
-	if _, err := io.Copy(sum, f); err != nil {
-		return "", err
-	}
-	fmt.Fprintf(sum, "%s\n%s", s.Scenario.YAML(), s.Command(0))
-	return filepath.Join(dir, "orrery", "sweeps", fmt.Sprintf("%x.jsonl", sum.Sum(nil))), nil
+// Stored is the content of a journal.
+type Stored struct {
+	Header
+	Seeds []scenarios.Seed
 }
 
-// OpenJournal opens the journal of a sweep. With resume, it returns the results in it;
-// without, it starts an empty one.
-func OpenJournal(s scenarios.Sweep, resume bool) (*Journal, []scenarios.Seed, error) {
-	path, err := journalPath(s)
-	if err != nil {
-		return nil, nil, err
-	}
-	return openJournalAt(path, resume)
-}
+// ReadJournal reads a journal of any release. It leaves out lines that a crash has damaged: those seeds run again.
+func ReadJournal(path string) (*Stored, error) { return readJournal(path, true) }
 
-func openJournalAt(path string, resume bool) (*Journal, []scenarios.Seed, error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return nil, nil, err
-	}
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
+func readJournal(path string, withSeeds bool) (stored *Stored, err error) {
+	f, err := os.Open(path)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	var done []scenarios.Seed
-	whole := int64(0)
-	for lines := bufio.NewReader(f); resume; {
+	defer func() { err = errors.Join(err, f.Close()) }()
+	stored = &Stored{}
+	for lines, first := bufio.NewReader(f), true; first || withSeeds; first = false {
 		line, err := lines.ReadBytes('\n')
-		var r scenarios.Seed
-		if err != nil || json.Unmarshal(line, &r) != nil {
-			break // the end, or a line that was cut off
+		if errors.Is(err, io.EOF) {
+			break
 		}
-		done = append(done, r)
-		whole += int64(len(line))
+		if err == nil && first {
+			err = stored.read(line)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		var r scenarios.Seed
+		if json.Unmarshal(line, &r) == nil && r.Outcome != "" {
+			stored.Seeds = append(stored.Seeds, r)
+		}
 	}
-	if err := f.Truncate(whole); err != nil {
-		return nil, nil, err
-	}
-	_, err = f.Seek(whole, io.SeekStart)
-	return &Journal{path: path, file: f}, done, err
+	return stored, nil
 }
 
-// Add appends a result. What was written survives the end of this process.
-func (j *Journal) Add(r scenarios.Seed) {
-	if j == nil {
-		return
-	}
-	line, err := json.Marshal(r)
-	if err == nil {
-		_, err = j.file.Write(append(line, '\n'))
-	}
-	if j.err == nil {
-		j.err = err
-	}
-}
-
-// Close removes the journal if nothing is left to resume.
-func (j *Journal) Close(finished bool) error {
-	if j == nil {
+// read reads a line if it is a header.
+func (h *Header) read(line []byte) error {
+	var only struct{ Format int }
+	if isHeader := json.Unmarshal(line, &only) == nil && only.Format > 0; !isHeader {
 		return nil
 	}
-	err := j.file.Close()
-	if finished {
-		os.Remove(j.path)
+	if err := format.Journal.Check(only.Format); err != nil {
+		return err
 	}
+	return json.Unmarshal(line, h)
+}
+
+// A journal keeps the results of a sweep, so that --resume can go on after an interruption, a crash or a power loss.
+// Each process writes a new file, so no sweep changes the file of another.
+type journal struct {
+	Header
+	dir, topic string
+	file       *os.File // nil before the first result
+	err        error    // the first; nothing is written after it
+}
+
+func newJournal(s scenarios.Sweep, id identity.Identity) *journal {
+	cache, err := os.UserCacheDir()
+	return &journal{
+		Header: Header{format.Journal.Number, s.Scenario.FullName(), s.From, s.To, id},
+		dir:    filepath.Join(cache, "orrery", "sweeps"), topic: topic(s, id), err: err,
+	}
+}
+
+// add appends a result, which then survives the end of this process. It returns only the first error.
+func (j *journal) add(r scenarios.Seed) error {
 	if j.err != nil {
-		err = j.err
+		return nil
+	}
+	if j.file == nil {
+		j.err = j.create()
+	}
+	if j.err == nil {
+		j.err = json.NewEncoder(j.file).Encode(r)
+	}
+	return j.err
+}
+
+func (j *journal) create() (err error) {
+	if err := os.MkdirAll(j.dir, 0o755); err != nil {
+		return err
+	}
+	if j.file, err = os.CreateTemp(j.dir, j.topic+"-*.jsonl"); err != nil {
+		return err
+	}
+	return json.NewEncoder(j.file).Encode(j.Header)
+}
+
+// close removes the files of a finished sweep: those with its identity and its range of seeds.
+func (j *journal) close(finished bool) (err error) {
+	if j.file != nil {
+		err = j.file.Close()
+	}
+	if !finished {
+		return err
+	}
+	for _, path := range j.files(j.topic + "-*") {
+		s, unread := readJournal(path, false)
+		if unread == nil && s.From == j.From && s.To == j.To && s.Identity.Difference(j.Identity) == "" {
+			err = errors.Join(err, os.RemoveAll(path))
+		}
 	}
 	return err
 }

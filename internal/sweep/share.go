@@ -2,22 +2,22 @@ package sweep
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"path/filepath"
 	"strconv"
-	"sync"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"github.com/orrery-sim/orrery/internal/budget"
+	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -46,57 +46,50 @@ const (
 // batchLease is the time without a sign of life after which another process gets a batch. Tests change it.
 var batchLease = 20 * time.Second
 
-// Shared runs a sweep together with all processes that run the same one with the same address.
-// Without s.Worker, the seeds run in this process.
-func Shared(ctx context.Context, s scenarios.Sweep, address string, errs io.Writer) (*scenarios.Summary, error) {
-	c, err := joinCrew(ctx, s, address, errs)
+// shared runs a sweep together with all processes that run the same one with the same address.
+func (config Config) shared(ctx context.Context, s scenarios.Sweep, id identity.Identity) (*scenarios.Summary, error) {
+	var err error
+	if id.Build, err = identity.PortableBuild(ctx); err != nil {
+		return nil, err
+	}
+	c, err := config.joinCrew(ctx, s, id)
 	if err != nil {
-		return nil, fmt.Errorf("--share %s: %w", address, err)
+		return nil, fmt.Errorf("--share %s: %w", config.Share, err)
 	}
 	defer c.conn.Close()
 	working, stop := context.WithCancel(ctx)
 	defer stop()
-	workers := scenarios.Parallel(s.Workers, c.last)
-	start := s.Worker
-	if start == nil {
-		start = func() (scenarios.Worker, error) { return inProcess{s}, nil }
+	if config.Within > 0 {
+		defer time.AfterFunc(config.Within, stop).Stop()
 	}
+	workers := scenarios.Parallel(s.Workers, c.last)
 	failed := make([]error, workers)
-	var all sync.WaitGroup
+	all := crash.Group{Cancel: stop}
 	for i := range workers {
-		all.Go(func() { failed[i] = c.work(working, start) })
+		all.Go(func() { failed[i] = c.work(working) })
 	}
 	reading := s // the workers use s
 	reading.Workers, reading.Worker = 1, func() (scenarios.Worker, error) { return c, nil }
-	sum, err := reading.Run(ctx)
+	sum, err := reading.Run(working)
 	stop()
 	all.Wait()
 	c.leave(ctx, err == nil && uint64(sum.Done) == s.To-s.From+1)
 	return sum, errors.Join(append(failed, err)...)
 }
 
-// inProcess runs seeds in this process.
-type inProcess struct{ scenarios.Sweep }
-
-func (w inProcess) Run(ctx context.Context, seed uint64) (scenarios.Seed, bool) {
-	return w.One(seed, func() bool { return ctx.Err() != nil }, nil)
-}
-
-func (w inProcess) Close() {}
-
 // joinCrew connects to the server at an address, or starts one there, and opens the stream of the sweep.
-func joinCrew(ctx context.Context, s scenarios.Sweep, address string, errs io.Writer) (*crew, error) {
+func (config Config) joinCrew(ctx context.Context, s scenarios.Sweep, id identity.Identity) (*crew, error) {
+	address := config.Share
 	host, port, err := net.SplitHostPort(address)
 	number, e := strconv.Atoi(port)
 	if err != nil || e != nil {
 		return nil, errors.New("expected an address such as 127.0.0.1:4222")
 	}
-	id := sha256.Sum256(fmt.Appendf(nil, "%s\n%s\n%d-%d", s.Scenario.YAML(), s.Command(0), s.From, s.To))
-	c := &crew{sweep: s, name: fmt.Sprintf("orrery-%x", id[:8]), last: (s.To - s.From) / batchSize}
+	c := &crew{sweep: s, last: (s.To - s.From) / batchSize}
 	connect := func() error {
 		c.conn, err = nats.Connect(address, nats.MaxReconnects(-1), nats.ReconnectWait(again), nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 			if err != nil {
-				fmt.Fprintf(errs, "orrery: waiting for the server at %s, which has ended: start the sweep there again\n", address)
+				config.note("waiting for the server at %s, which has ended: start the sweep there again", address)
 			}
 		}))
 		return err
@@ -109,7 +102,7 @@ func joinCrew(ctx context.Context, s scenarios.Sweep, address string, errs io.Wr
 			return nil, err
 		}
 	}
-	if err := c.open(ctx); err != nil {
+	if err := c.open(ctx, id, config.note); err != nil {
 		c.leave(ctx, false)
 		return nil, err
 	}
@@ -145,11 +138,11 @@ func (c *crew) task(batch uint64) string   { return fmt.Sprintf("%s.task.%d", c.
 func (c *crew) result(batch uint64) string { return fmt.Sprintf("%s.result.%d", c.name, batch) }
 
 // open opens the stream, and fills it unless another process has.
-func (c *crew) open(ctx context.Context) (err error) {
+func (c *crew) open(ctx context.Context, id identity.Identity, note func(string, ...any)) (err error) {
 	if c.js, err = jetstream.New(c.conn); err != nil {
 		return err
 	}
-	stream, err := c.js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{Name: c.name, Subjects: []string{c.name + ".>"}, MaxAge: keptFor})
+	stream, err := c.admit(ctx, id, note)
 	if err != nil {
 		return err
 	}
@@ -178,8 +171,8 @@ func (c *crew) publishOnce(ctx context.Context, subject string, text []byte) err
 }
 
 // work runs batches of seeds until the context ends.
-func (c *crew) work(ctx context.Context, start func() (scenarios.Worker, error)) error {
-	w, err := start()
+func (c *crew) work(ctx context.Context) error {
+	w, err := budget.Start(c.sweep)
 	if err != nil {
 		return err
 	}

@@ -2,8 +2,10 @@ package sweep
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,18 +16,22 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
 // A sweep runs its seeds in processes of their own: this program with the same arguments.
 // A seed that exits, exhausts the stack or never ends then costs only itself. A worker
+// first writes its identity, because files can change during a sweep. It then
 // reads seeds from standard input and writes a line of JSON for each. Some seeds run again in
 // another process with other settings of Go. Their lines contain the hash of the first run.
 const workerVariable = "ORRERY_SWEEP_WORKER"
 
 const (
-	lifeSign = "running" // written every second while a run makes progress
+	lifeSign = "running"          // written every second while a run makes progress
+	greeting = "orrery identity " // begins the first line
 	patience = 5 * time.Minute
 )
 
@@ -37,6 +43,14 @@ func Serve(s scenarios.Sweep, in io.Reader) error {
 	out := os.Stdout
 	os.Stdout = os.Stderr // for whatever the simulated code prints
 	signal.Ignore(os.Interrupt)
+	id, err := identify(s)
+	if err != nil {
+		return err
+	}
+	fmt.Fprint(out, "\n"+greeting)
+	if err := json.NewEncoder(out).Encode(id); err != nil {
+		return err
+	}
 	seeds := bufio.NewScanner(in)
 	for seeds.Scan() {
 		text, whole, again := strings.Cut(seeds.Text(), " ")
@@ -68,11 +82,22 @@ func Serve(s scenarios.Sweep, in io.Reader) error {
 	return seeds.Err()
 }
 
+// errWorker ends a sweep: no seed is to blame for it.
+var errWorker = errors.New("the sweep cannot go on")
+
+// launch is the same for all workers of a sweep.
+type launch struct {
+	sweep    scenarios.Sweep
+	identity identity.Identity
+	abort    func(error) // ends the sweep
+	args     []string    // of this program, to make it a worker
+	patience time.Duration
+}
+
 // worker runs seeds in a process, and starts another one when that has ended.
 type worker struct {
-	sweep    scenarios.Sweep
-	args     []string // of this program, to make it a worker
-	patience time.Duration
+	launch
+	greeted  bool      // the process has shown the right identity
 	process  *exec.Cmd // nil if there is none
 	seeds    io.WriteCloser
 	lines    chan []byte // closed when the process has ended
@@ -91,9 +116,8 @@ func (t *tail) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// NewWorker starts this program again, with the same arguments, as a worker.
-func NewWorker(s scenarios.Sweep) (scenarios.Worker, error) {
-	w := &worker{sweep: s, args: os.Args[1:], patience: patience}
+func (l launch) newWorker() (scenarios.Worker, error) {
+	w := &worker{launch: l}
 	return w, w.start()
 }
 
@@ -103,6 +127,7 @@ func (w *worker) start() error {
 		return err
 	}
 	w.process, w.errs, w.lines = exec.Command(path, w.args...), &tail{}, make(chan []byte)
+	w.greeted = false
 	w.process.Args[0] = os.Args[0] // which printed commands begin with
 	w.process.Env = append(os.Environ(), workerVariable+"=1")
 	w.process.Env = append(w.process.Env, w.settings...)
@@ -137,7 +162,7 @@ func (w *worker) Run(ctx context.Context, seed uint64) (scenarios.Seed, bool) {
 		return r, ok
 	}
 	if w.second == nil {
-		w.second = &worker{sweep: w.sweep, args: w.args, patience: w.patience, settings: []string{
+		w.second = &worker{launch: w.launch, settings: []string{
 			"GOGC=30", fmt.Sprintf("GOMAXPROCS=%d", runtime.GOMAXPROCS(0)+1),
 		}}
 	}
@@ -152,7 +177,8 @@ func (w *worker) Run(ctx context.Context, seed uint64) (scenarios.Seed, bool) {
 func (w *worker) run(ctx context.Context, seed uint64, text string) (scenarios.Seed, bool) {
 	if w.process == nil {
 		if err := w.start(); err != nil {
-			return w.failed(seed, sim.Unknown, err.Error()), true
+			w.process = nil
+			return w.giveUp(err.Error())
 		}
 	}
 	fmt.Fprintf(w.seeds, "%d%s\n", seed, text)
@@ -164,11 +190,21 @@ func (w *worker) run(ctx context.Context, seed uint64, text string) (scenarios.S
 			w.Close()
 			return w.failed(seed, sim.Stuck, fmt.Sprintf("no progress for %v", w.patience)), true
 		case line, ok := <-w.lines:
+			if !ok && !w.greeted {
+				w.end()
+				return w.giveUp("a worker did not start: " + strings.TrimSpace(string(w.errs.text)))
+			}
 			if !ok {
 				return w.failed(seed, sim.Crashed, w.end()), true
 			}
+			if id, found := bytes.CutPrefix(line, []byte(greeting)); found && !w.greeted {
+				if why := difference(id, w.identity); why != "" {
+					return w.giveUp("files have changed since it began, and a new worker has " + why)
+				}
+				w.greeted = true
+			}
 			var r scenarios.Seed
-			if strings.TrimSpace(string(line)) == lifeSign || json.Unmarshal(line, &r) != nil {
+			if !w.greeted || strings.TrimSpace(string(line)) == lifeSign || json.Unmarshal(line, &r) != nil {
 				continue
 			}
 			if r.Outcome == sim.Stuck.String() {
@@ -177,6 +213,11 @@ func (w *worker) run(ctx context.Context, seed uint64, text string) (scenarios.S
 			return r, true
 		}
 	}
+}
+
+func (w *worker) giveUp(why string) (scenarios.Seed, bool) {
+	w.abort(fmt.Errorf("%w: %s", errWorker, why))
+	return scenarios.Seed{}, false
 }
 
 func (w *worker) failed(seed uint64, outcome sim.Status, reason string) scenarios.Seed {
@@ -190,6 +231,11 @@ func (w *worker) end() string {
 	}
 	err := w.process.Wait()
 	w.process = nil
+	if _, text, found := strings.Cut("\n"+string(w.errs.text), "\npanic: "); found {
+		if p := crash.Parse(text); p.Stack != "" {
+			return p.Summary()
+		}
+	}
 	reason := "the simulated code ended the process"
 	if err != nil {
 		reason += " (" + err.Error() + ")"

@@ -1,9 +1,8 @@
 package sweep
+
 import (
 	"context"
 	"os"
-	"path/filepath"
-	"reflect"
 	"runtime"
 	"strings"
 	"testing"
@@ -13,7 +12,7 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// wild returns a sweep in which seed 2 exits and seed 4 hangs.
+// wild returns a sweep in which seed 2 exits, seed 4 hangs and seed 5 panics outside of the simulation.
 func wild(t *testing.T) scenarios.Sweep {
 	t.Helper()
 	s, err := systems.Load("echo/calm")
@@ -27,6 +26,8 @@ func wild(t *testing.T) scenarios.Sweep {
 		switch c.World().Seed() {
 		case 2:
 			c.World().At(time.Second, "exit", func() { os.Exit(3) })
+		case 5:
+			panic("boom")
 		case 4:
 			time.Sleep(time.Hour) // before the run, so the kernel cannot notice
 		}
@@ -55,10 +56,7 @@ func TestSecondProcess(t *testing.T) {
 		}
 		os.Exit(0)
 	}
-	s.Worker = func() (scenarios.Worker, error) {
-		w := &worker{sweep: s, args: []string{"-test.run=^TestSecondProcess$"}, patience: time.Minute}
-		return w, w.start()
-	}
+	s.Worker = launchTest(t, s, time.Minute).newWorker
 	sum, err := s.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -79,22 +77,12 @@ func TestWorkers(t *testing.T) {
 	}
 	t.Parallel()
 	s := wild(t)
-	s.Worker = func() (scenarios.Worker, error) {
-		w := &worker{sweep: s, args: []string{"-test.run=^TestWorkers$"}, patience: 8 * time.Second}
-		return w, w.start()
-	}
-	var journaled []scenarios.Seed
-	path := filepath.Join(t.TempDir(), "sweep.jsonl")
-	j, _, err := openJournalAt(path, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Found = func(r scenarios.Seed) { journaled = append(journaled, r); j.Add(r) }
+	s.Worker = launchTest(t, s, 8*time.Second).newWorker
 	sum, err := s.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if sum.Done != 6 || sum.Outcomes["ok"] != 4 || len(sum.Failures) != 2 {
+	if sum.Done != 6 || sum.Outcomes["ok"] != 3 || len(sum.Failures) != 3 {
 		t.Fatalf("%+v", sum)
 	}
 	if f := sum.Failures[0]; f.Seed != 2 || f.Outcome != sim.Crashed.String() || !strings.Contains(f.Reason, "exit status 3") || f.Command != "orrery run echo/calm --seed 2" {
@@ -103,32 +91,27 @@ func TestWorkers(t *testing.T) {
 	if f := sum.Failures[1]; f.Seed != 4 || f.Outcome != sim.Stuck.String() || f.Reason != "no progress for 8s" {
 		t.Errorf("%+v", f)
 	}
+	if f := sum.Failures[2]; f.Outcome != sim.Crashed.String() || !strings.HasPrefix(f.Reason, "a bug in Orrery itself: panic: boom") {
+		t.Errorf("%+v", f)
+	}
+}
 
-	// A sweep that continues runs only what is missing. A line that was cut off counts as missing.
-	if err := j.Close(false); err != nil {
-		t.Fatal(err)
+// launchTest starts the running test as a worker.
+func launchTest(t *testing.T, s scenarios.Sweep, patience time.Duration) launch {
+	return launch{s, identified(t, s), func(err error) { t.Error(err) }, []string{"-test.run=^" + t.Name() + "$"}, patience}
+}
+
+// TestChangedDuringSweep counts no seed of a worker that has built another program.
+func TestChangedDuringSweep(t *testing.T) {
+	if IsWorker() {
+		t.Fatal(Serve(short(t, "changed", 3), os.Stdin))
 	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(path, text[:len(text)-9], 0o644); err != nil {
-		t.Fatal(err)
-	}
-	j, done, err := openJournalAt(path, true)
-	if err != nil || !reflect.DeepEqual(done, journaled[:5]) {
-		t.Fatalf("%+v, %v", done, err)
-	}
-	ran := 0
-	s.Done, s.Found, s.Worker = done, func(scenarios.Seed) { ran++ }, nil
-	s.Scenario, _ = systems.Load("echo/calm") // the last seed may be the one that hangs
-	if again, err := s.Run(context.Background()); err != nil || ran != 1 || again.Done != 6 {
-		t.Errorf("%d seeds ran again, %v: %+v", ran, err, again)
-	}
-	if err := j.Close(true); err != nil {
-		t.Error(err)
-	}
-	if _, err := os.Stat(path); !os.IsNotExist(err) {
-		t.Errorf("the journal of a finished sweep is left: %v", err)
+	s := short(t, "old", 3)
+	var why error
+	l := launchTest(t, s, time.Minute)
+	l.abort = func(err error) { why = err }
+	s.Worker = l.newWorker
+	if sum, err := s.Run(t.Context()); err != nil || sum.Done != 0 || why == nil || !strings.Contains(why.Error(), "another program") {
+		t.Errorf("%v, %v: %+v", err, why, sum)
 	}
 }

@@ -50,7 +50,9 @@ func (l *Log) isOneSided() bool {
 	return !slices.ContainsFunc(ops, isRead) || !slices.ContainsFunc(ops, changes)
 }
 
-func isRead(op checker.Operation) bool { return op.Op == "read" || op.Op == "get" || op.Op == "dequeue" }
+func isRead(op checker.Operation) bool {
+	return op.Op == "read" || op.Op == "get" || op.Op == "dequeue"
+}
 
 // unreadable returns a text if writes were acknowledged, but all reads since the faults were undone have failed.
 func (l *Log) unreadable() string {

@@ -35,6 +35,7 @@
 //
 //	-sim.seed=67      run this seed only
 //	-sim.seeds=1000   run seeds 1 to 1000 (default 100, or 10 with -short); 1001-2000 is a range
+//	-sim.within=60s   start seeds of each test for this time; without -sim.seeds, as many as fit
 //	-sim.shard=2/8    run the second eighth of the seeds, for eight machines
 //	-sim.sweep        report progress, and do not stop after three failures
 //	-sim.strict       also fail if a log has only reads, or only writes
@@ -61,6 +62,7 @@ import (
 var (
 	oneSeed   = flag.Uint64("sim.seed", 0, "run this seed only")
 	seedRange = flag.String("sim.seeds", "", "run seeds 1 to N, or A-B (default 100, or 10 with -short)")
+	within    = flag.Duration("sim.within", 0, "start seeds of each test for this time, such as 60s")
 	shard     = flag.String("sim.shard", "", "run a part of the seeds: 2/8 is the second eighth")
 	sweeping  = flag.Bool("sim.sweep", false, "report progress, and do not stop after three failures")
 	trace     = flag.Bool("sim.trace", false, "print every event of the simulation")
@@ -78,6 +80,12 @@ func Run(t *testing.T, body func(t *T)) {
 	if test.seeds, err = parseSeeds(*oneSeed, *seedRange, *shard, testing.Short()); err != nil {
 		t.Fatal(err)
 	}
+	if *within < 0 {
+		t.Fatalf("-sim.within=%v: expected a positive time such as 60s", *within)
+	}
+	if *within > 0 && *seedRange == "" && *oneSeed == 0 {
+		test.seeds.last = endless
+	}
 	if *given != "" {
 		if test.faults, err = parseFaults(*given); err != nil {
 			t.Fatal(err)
@@ -90,6 +98,10 @@ func Run(t *testing.T, body func(t *T)) {
 		test.use(tools.Shrink, "-sim.shrink")
 	default:
 		test.sweep()
+		if *oneSeed != 0 && !t.Failed() {
+			t.Logf("seed %d passes. If it failed before, a change may only have moved its events: "+
+				"try -sim.seeds=300 in place of -sim.seed", *oneSeed)
+		}
 	}
 }
 
@@ -101,6 +113,9 @@ type test struct {
 	seeds   seeds
 	faults  faults.Schedule // replace the faults that T.Storm draws, unless nil
 }
+
+// endless is the last seed of a test that only -sim.within ends.
+const endless = 1 << 53
 
 // seeds are first, first+step, ... up to last.
 type seeds struct{ first, last, step uint64 }

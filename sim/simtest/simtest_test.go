@@ -178,6 +178,16 @@ func again(t *testing.T, test string, flags ...string) (out string, passed bool)
 	return string(text), err == nil
 }
 
+// TestWithin runs at least one seed, and is not limited to the usual number.
+func TestWithin(t *testing.T) {
+	if out, passed := again(t, "fails(on_some)", "-sim.within=1ns"); !passed || !strings.Contains(out, ": 1 seeds run") {
+		t.Errorf("without time:\n%s", out)
+	}
+	if out, passed := again(t, "fails(on_some)", "-sim.within=1h", "-sim.shard=200/1000"); passed || !strings.Contains(out, "seed 200 failed") {
+		t.Errorf("with time:\n%s", out)
+	}
+}
+
 // TestFailures checks that each failing test prints the reason, the last events, and the
 // command that reproduces it.
 func TestFailures(t *testing.T) {

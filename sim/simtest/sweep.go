@@ -65,6 +65,8 @@ func (s *sweep) take() (seed uint64, ok bool) {
 	case len(s.failed) >= mostFailing && !*sweeping:
 		s.stopped = fmt.Sprintf("stopped after %d failures; -sim.sweep runs all seeds", len(s.failed))
 		return 0, false
+	case *within > 0 && s.next > s.test.seeds.first && time.Since(s.began) >= *within:
+		return 0, false
 	case !s.deadline.IsZero() && time.Now().After(s.deadline):
 		s.stopped = fmt.Sprintf("stopped before seed %d, shortly before the timeout of go test; go on with -sim.seeds=%d-%d, or raise -timeout",
 			s.next, s.next, s.test.seeds.last)
@@ -131,7 +133,11 @@ func (s *sweep) summary() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	rate := float64(s.done) / time.Since(s.began).Seconds()
-	return fmt.Sprintf("%d of %d seeds run, %.0f per second, %d failed", s.done, s.test.seeds.count(), rate, len(s.failed))
+	seeds := fmt.Sprintf("%d of %d", s.done, s.test.seeds.count())
+	if s.test.seeds.last == endless {
+		seeds = fmt.Sprint(s.done)
+	}
+	return fmt.Sprintf("%s seeds run, %.0f per second, %d failed", seeds, rate, len(s.failed))
 }
 
 // report reports the failures and whatever kept seeds from running.
@@ -165,7 +171,7 @@ func (s *sweep) report() {
 		t.Skipf("%s\n%s", text, s.stopped)
 	case len(s.failed) > 0 && s.done > 1:
 		t.Error(text)
-	case *sweeping:
+	case *sweeping || *within > 0:
 		fmt.Fprintf(os.Stderr, "%s: %s\n", t.Name(), text)
 	}
 }
