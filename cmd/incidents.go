@@ -52,8 +52,9 @@ are left out. Faults of the scenario and of --fault are background noise: they a
 			if err := os.MkdirAll(dir, 0o755); err != nil {
 				return err
 			}
-			if err := writeFile(filepath.Join(dir, incidents.ReaderName), incidents.WriteReader); err != nil {
-				return err
+			reader := filepath.Join(dir, incidents.ReaderName)
+			if text, err := os.ReadFile(reader); err == nil && !strings.HasPrefix(string(text), `"""Reads labelled incidents`) {
+				return fmt.Errorf("%s exists already, and Orrery did not write it\nhint: choose another folder", reader)
 			}
 			out, written := c.OutOrStdout(), 0
 			const patience = 50 // seeds without an effect, one after the other
@@ -69,11 +70,16 @@ are left out. Faults of the scenario and of --fault are background noise: they a
 				case err != nil:
 					return err
 				}
+				if written == 0 {
+					if err := writeFile(reader, incidents.WriteReader); err != nil {
+						return err
+					}
+				}
 				written, tried = written+1, 0
 				fmt.Fprintf(out, "%s: %s from %.2fs to %.2fs, %.0f%% of the operations bad instead of %.0f%%\n", name, label.Cause.Fault,
 					label.Cause.From, label.Cause.To, 100*label.Effect.Bad, 100*label.Effect.Without)
 			}
-			fmt.Fprintf(out, "To grade the baseline: python3 %s %s\n", filepath.Join(dir, incidents.ReaderName), dir)
+			fmt.Fprintf(out, "To grade the baseline: python3 %s %s\n", reader, dir)
 			return nil
 		},
 	}

@@ -25,7 +25,7 @@ import (
 )
 
 // WriteSite writes a site into a folder: a page with all scenarios of some systems, and the simulator. Any
-// web server can serve the folder, and the page also opens from it directly.
+// web server can serve the folder, and the page also opens from it directly. It replaces only the files of an earlier site.
 //
 // The simulator is this program, built again for the browser. So WriteSite needs Go, and the source of the
 // program: the folder from which it was built, the current module, or a version that Go can download.
@@ -36,6 +36,9 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 	}
 	if len(list) == 0 {
 		return errors.New("there are no scenarios to show")
+	}
+	if err := checkReplaced(dir, len(scenarios.Lessons(list))); err != nil {
+		return err
 	}
 	opening, err := openingRun(systems, list[0])
 	if err != nil {

@@ -2,15 +2,18 @@
 package class
 
 import (
+	"bytes"
 	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
 
+	"github.com/orrery-sim/orrery/internal/format"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -28,9 +31,20 @@ type Graded struct {
 // Lessons finds the scenario of a lesson by its name.
 type Lessons func(name string) (*scenarios.Scenario, error)
 
+// formatLine is a comment, because people collect the answers line by line.
+var formatLine = regexp.MustCompile(`(?m)^# format: (\d+)\s*$`)
+
 // ReadAnswers reads lines such as "Ada,stale read,3,1". If a student took a lesson twice, the last line counts.
 func ReadAnswers(lessons Lessons, path string, in io.Reader) ([]*Graded, error) {
-	r := csv.NewReader(in)
+	text, err := io.ReadAll(in)
+	if found := formatLine.FindSubmatch(text); err == nil && found != nil {
+		number, _ := strconv.Atoi(string(found[1])) // too many digits give the largest number
+		err = format.Answers.Check(number)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	r := csv.NewReader(bytes.NewReader(text))
 	r.FieldsPerRecord, r.TrimLeadingSpace, r.Comment = -1, true, '#'
 	var list []*Graded
 	var errs []error

@@ -14,7 +14,10 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/telemetry"
 )
 
@@ -64,6 +67,7 @@ var ErrNoEffect = errors.New("the fault had no measurable effect on clients")
 
 // Write runs a seed with and without a fault that is drawn from the causes, and writes both into a new folder. If the
 // fault has no effect, it writes nothing and returns [ErrNoEffect]. The faults in the options are noise.
+// It does not replace another incident.
 func Write(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, causes []string, dir string) (*Label, error) {
 	cause, err := draw(s, o.Seed, causes)
 	if err != nil {
@@ -73,6 +77,7 @@ func Write(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, caus
 	command := o
 	command.Faults = append(slices.Clone(o.Faults), cause)
 	label.Command = scenarios.Sweep{Scenario: s, Options: command}.Command(o.Seed)
+	id := identity.Of(s, command)
 	without := *o.Extend(s)
 	without.Faults, without.Checks, without.Objectives = slices.Concat(s.Faults, o.Faults), nil, nil
 	for _, f := range without.Faults {
@@ -107,19 +112,19 @@ func Write(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, caus
 	if !label.measure(ops, normal) {
 		return nil, ErrNoEffect
 	}
-	text, err := json.MarshalIndent(label, "", "  ")
+	id.Hash = fmt.Sprintf("%016x", sim.Digest(ops))
+	stored := storedLabel{format.Incident.Number, *label, id}
+	if err := stored.checkReplaces(dir); err != nil {
+		return nil, err
+	}
+	text, err := json.MarshalIndent(stored, "", "  ")
 	if err == nil {
 		err = errors.Join(os.WriteFile(filepath.Join(temporary, "label.json"), append(text, '\n'), 0o644), os.Chmod(temporary, 0o755))
 	}
 	if err != nil {
 		return nil, err
 	}
-	if _, err := os.Stat(filepath.Join(dir, "label.json")); err == nil { // of an earlier call
-		if err := os.RemoveAll(dir); err != nil {
-			return nil, err
-		}
-	}
-	return label, os.Rename(temporary, dir)
+	return label, install(temporary, dir)
 }
 
 // operations runs a scenario and returns what its clients did. It calls ended, unless nil, before it closes the run.

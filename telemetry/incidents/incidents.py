@@ -22,6 +22,7 @@ import statistics
 import sys
 
 START = 946684800  # 2000-01-01T00:00:00Z, when every run starts
+FORMAT = 1  # the newest format of incidents that this file reads
 
 Span = collections.namedtuple("Span", "trace id parent name kind node service peer start end failed")
 Sample = collections.namedtuple("Sample", "name labels time value")
@@ -68,11 +69,15 @@ class Incident(Signals):
 
     def __init__(self, folder):
         super().__init__(folder)
-        self.alert = json.loads((self.folder / "label.json").read_text())["effect"]["alert"]
+        self.alert = self.label()["effect"]["alert"]
 
     def label(self):
         """Returns the answer: the cause, its time and its effect."""
-        return json.loads((self.folder / "label.json").read_text())
+        label = json.loads((self.folder / "label.json").read_text())
+        if label.get("format", 0) > FORMAT:
+            sys.exit(f"{self.folder}: the incident has format {label['format']}, and this reader reads up to format {FORMAT}"
+                     "\nhint: use the incidents.py of a newer Orrery")
+        return label
 
     def without(self):
         """Returns the signals of the same run without the fault."""

@@ -81,6 +81,12 @@ function closeMenu() {
 /** follow shows what the address says. */
 function follow() {
   const link = parse(location.hash, catalog, ask);
+  if (link.error) {
+    player.pause();
+    document.body.dataset.view = view = 'story';
+    note(link.error);
+    return;
+  }
   view = link.view;
   document.body.dataset.view = view;
   closeMenu();
@@ -92,7 +98,7 @@ function follow() {
     if (!loaded) ask = link.ask;
     const [knob, values] = (link.more.get('compare') ?? '').split('=');
     compare.show(link.ask, knob, values?.split(','));
-  } else if (!loaded || !same(loaded, link.ask)) {
+  } else if (!loaded || !same(loaded, link.ask) || link.hash && !player.record?.end?.report.hash.startsWith(link.hash)) {
     open(link.ask, { at: link.at, play: link.at == null && !matchMedia('(prefers-reduced-motion: reduce)').matches, hash: link.hash, version: link.version });
   } else if (link.at != null) player.seek(link.at);
   tabs();

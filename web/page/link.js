@@ -1,6 +1,7 @@
 // Links. A link holds all that a run depends on, and the moment to show.
 
 const VIEWS = ['story', 'compare', 'lesson'];
+const FORMAT = 1; // see docs/formats.md
 
 /** find returns a scenario with its system, or undefined. */
 export function find(catalog, name) {
@@ -26,13 +27,17 @@ export function format({ view, ask, at, hash, version, more = {} }) {
   if (at != null) q.set('at', (at / 1e6).toFixed(6));
   if (hash) q.set('hash', hash.slice(0, 8));
   if (version) q.set('version', version);
+  q.set('format', FORMAT);
   return `#/${view}?${q.toString().replaceAll('%2F', '/').replaceAll('%3A', ':').replaceAll('%3D', '=')}`;
 }
 
-/** parse reads a link. What it cannot use is named in problems, and left out. */
+/** parse reads a link. What it cannot use is named in problems, and left out. A newer format gives only an error. */
 export function parse(text, catalog, opening) {
   const [path, query = ''] = text.replace(/^#\/?/, '').split('?'), q = new URLSearchParams(query), problems = [];
   const link = { view: VIEWS.includes(path) ? path : 'story', ask: opening, at: null, problems, more: q };
+  if (Number(q.get('format')) > FORMAT) {
+    return { error: `This link has format ${q.get('format')}, and this Orrery reads up to format ${FORMAT}. Use a newer Orrery.` };
+  }
   if (path && !VIEWS.includes(path)) problems.push(`There is no view ${path}.`);
   const run = q.get('run');
   if (!run) return link;
