@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/crash"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -147,10 +148,11 @@ func await(ctx context.Context, bar *progress, status func() string, work func()
 	const every, grace = 100 * time.Millisecond, 500 * time.Millisecond
 	defer bar.end()
 	done := make(chan struct{})
-	go func() {
+	var working crash.Group
+	working.Go(func() {
 		defer close(done)
 		work()
-	}()
+	})
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	canceled := ctx.Done()
@@ -158,6 +160,7 @@ func await(ctx context.Context, bar *progress, status func() string, work func()
 	for {
 		select {
 		case <-done:
+			working.Wait()
 			return true
 		case <-canceled:
 			canceled, late = nil, time.After(grace)

@@ -56,9 +56,11 @@ type exit int
 func (e exit) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
 
 // execute runs one command line and returns the exit code.
-func (p program) execute(ctx context.Context, args []string, out, errs io.Writer) int {
+func (p program) execute(ctx context.Context, args []string, out, errs io.Writer) (status int) {
+	defer reportPanic(errs, &status)
 	stdout := &checkedWriter{Writer: out}
 	root := p.command(stdout)
+	root.PersistentPreRunE = checkOutputs
 	root.SetArgs(args)
 	root.SetErr(errs)
 	err := root.ExecuteContext(ctx)

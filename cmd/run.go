@@ -126,7 +126,9 @@ func (p program) runCommand() *cobra.Command {
 		Use:   "run SCENARIO",
 		Short: "run a scenario once and report what happened",
 		Long: `Run a scenario once and report what happened: the faults, how the clients fared, and whether all
-checks hold. SCENARIO is a name such as raft/calm, or the path of a YAML file.`,
+checks hold. SCENARIO is a name such as raft/calm, or the path of a YAML file.
+
+If the seed of a saved failure no longer fails, at least 300 other seeds are tried. --seed runs only one.`,
 		Example: p.examples(
 			example{"run raft/minority-leader --seed 42", "the same seed always gives the same run"},
 			example{"run raft/local-reads --player run.html", "play the run in a browser"},
@@ -143,6 +145,9 @@ checks hold. SCENARIO is a name such as raft/calm, or the path of a YAML file.`,
 			if s.alone && max(scenario.Run, o.For) > long {
 				debug.SetGCPercent(100) // the state of a long run makes the heap large
 				o.Forget = to.files.history == "" && to.files.player == ""
+			}
+			if o, err = replayed(c, scenario, o); err != nil {
+				return err
 			}
 			if to.verbose {
 				o.Observe = func(r *scenarios.Run) {

@@ -12,16 +12,14 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/play"
 )
 
-// Exit codes of the player, as in sysexits(3) and shells.
-const (
-	brokenPlayer = 70
-	interrupted  = 130
-)
+// interrupted is the exit code of the player after a signal, as in shells.
+const interrupted = 130
 
 // playing is the player with its flags.
 type playing struct {
@@ -83,8 +81,8 @@ func (p *playing) run(c *cobra.Command, args []string) error {
 	case err == nil:
 		return nil
 	case errors.Is(err, tea.ErrProgramPanic):
-		fmt.Fprintf(c.ErrOrStderr(), "orrery tui: %v\n", err)
-		return exit(brokenPlayer)
+		fmt.Fprintf(c.ErrOrStderr(), "orrery: a bug in Orrery itself: %v\n", err)
+		return exit(sim.Crashed.ExitCode())
 	case errors.Is(err, tea.ErrProgramKilled):
 		return exit(interrupted)
 	}

@@ -34,7 +34,7 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 		return nil, err
 	case saved == nil:
 		return nil, ctx.Err()
-	case !s.isSavedFailure() || o.changesRun() || s.showsFailure(saved):
+	case !s.IsSavedFailure() || o.changesRun() || s.showsFailure(saved):
 		return saved, nil
 	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
 		return saved, nil
@@ -88,9 +88,9 @@ func (s Sweep) searchFailure(ctx context.Context, substitute bool) (found *Repor
 	return tested, note, nil
 }
 
-// isSavedFailure reports whether the scenario stands for a run that failed. A file that expects ok and has no
+// IsSavedFailure reports whether the scenario stands for a run that failed. A file that expects ok and has no
 // identity shows this only by its check, its description or its folder.
-func (s *Scenario) isSavedFailure() bool {
+func (s *Scenario) IsSavedFailure() bool {
 	if s.Seed == nil {
 		return false
 	}
