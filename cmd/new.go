@@ -159,7 +159,7 @@ func createSystem(name, pkg string, ours bool) error {
 	}
 	source := echo.System.Scenarios // with the Go files
 	err = fs.WalkDir(source, ".", func(file string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
+		if err != nil || d.IsDir() || file == "former.go" {
 			return err
 		}
 		text, err := fs.ReadFile(source, file)

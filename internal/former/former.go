@@ -1,4 +1,4 @@
-// Package former computes the measures that earlier releases reported, for scripts that read their JSON.
+// Package former has parts that several packages need to serve the files and scripts of earlier releases.
 package former
 
 import (
@@ -8,6 +8,9 @@ import (
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/scenarios"
 )
+
+// MonitorNames is a setting of the system replica that only code can give: the names of its monitors, with spaces between.
+const MonitorNames = "monitor names"
 
 // Measures returns the measures of a run, followed by those that its system no longer reports itself.
 func Measures(r *scenarios.Report) []scenarios.Measure {

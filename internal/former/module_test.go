@@ -1,0 +1,54 @@
+package former_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/orrery-sim/orrery/internal/effort"
+)
+
+// TestCodeOfUsers runs the Go code that 89b856e gave its users, unchanged, in another module: the example of
+// its chapter 10, the output of orrery new, and two tests that its player saved.
+func TestCodeOfUsers(t *testing.T) {
+	if !effort.All() {
+		t.Skip("it links three programs: only with ORRERY_TESTS=all")
+	}
+	const ours = "github.com/orrery-sim/orrery"
+	dir, root := t.TempDir(), must(filepath.Abs("../.."))
+	if err := os.CopyFS(dir, os.DirFS("testdata")); err != nil {
+		t.Fatal(err)
+	}
+	read := func(name string) string { return string(must(os.ReadFile(filepath.Join(root, name)))) }
+	module := strings.Replace(read("go.mod"), ours, "example.com/user", 1) +
+		"\nrequire " + ours + " v0.0.0\nreplace " + ours + " => " + root + "\n"
+	for name, text := range map[string]string{"go.mod": module, "go.sum": read("go.sum")} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	test := func(packages ...string) ([]byte, error) {
+		c := exec.Command("go", append([]string{"test", "-vet=off"}, packages...)...)
+		c.Dir, c.Env = dir, append(os.Environ(), "GOPROXY=off")
+		return c.CombinedOutput()
+	}
+	if out, err := test("./counter", "./mine"); err != nil {
+		t.Errorf("%v:\n%s", err, out)
+	}
+
+	// A saved test checks the outcome, and only then a hash. All hashes moved with 35ea562.
+	out, _ := test("./played")
+	if moved := regexp.MustCompile(`hash \w{16}, expected \w{16}: another run`).FindAll(out, -1); len(moved) != 2 {
+		t.Errorf("the saved tests fail before they compare their hashes:\n%s", out)
+	}
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
