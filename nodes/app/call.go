@@ -33,6 +33,12 @@ type caller struct {
 	retry    kit.Retry
 	budget   *policy.Budget
 
+	// Only the former systems change these:
+	reserve      int
+	bound        float64 // of the load with hash, for the check
+	probeTimeout time.Duration
+	backoff      func(p *sim.Proc, try int, deadline time.Duration) bool // replaces retry
+
 	// For the checks:
 	home     string // its machine, since the last restart
 	born     time.Duration
@@ -68,7 +74,6 @@ func newCaller(p *sim.Proc, r *run, s *deployed) *caller {
 		c.pool.ejection = ejectAfter(s.Outlier)
 		c.pool.base, c.pool.interval = s.EjectFor, min(c.pool.interval, s.EjectFor)
 	}
-	c.inject()
 	c.home, c.born = p.Node().Name()+" "+boot, p.World().Now()
 	r.watch.callers = append(r.watch.callers, c)
 	const longest = time.Second
@@ -82,6 +87,11 @@ func newCaller(p *sim.Proc, r *run, s *deployed) *caller {
 	if s.Connections != unlimited {
 		c.gate = &policy.Gate{Concurrency: int(s.Connections), Queue: int(s.Pending)}
 	}
+	c.reserve, c.bound, c.probeTimeout = reserve, hashBound, s.Probe/2
+	if s.former.tune != nil {
+		s.former.tune(c)
+	}
+	c.inject()
 	c.watchReplicas(p)
 	return c
 }
@@ -164,12 +174,32 @@ func (c *caller) call(p *sim.Proc, q *request, m Call, until deadline) (checker.
 			return value, err
 		}
 		unsure = unsure || !nothingDone(err)
-		if try == c.Tries || q.once && unsure && !c.RetriesOnce || !c.budget.Spend() || !retry.Wait(p, c.rand, until.orNever()) {
+		if try == c.Tries || q.once && unsure && !c.RetriesOnce || !c.budget.Spend() || !c.pause(p, &retry, try, until) {
 			return value, err
 		}
 		c.stats.Retries++
 		c.watch.retried(p, c)
 	}
+}
+
+// pause waits after a failed try. It returns false if no time is left for another.
+func (c *caller) pause(p *sim.Proc, retry *kit.Retry, try int, until deadline) bool {
+	if c.backoff != nil {
+		return c.backoff(p, try, until.orNever())
+	}
+	return retry.Wait(p, c.rand, until.orNever())
+}
+
+// choose selects a replica, if possible none that was tried, and counts a request there. It returns nil if there is none.
+func (c *caller) choose(p *sim.Proc, key string, tried []*endpoint) *endpoint {
+	to := c.pool.choose(key, p.Elapsed(), tried...)
+	if to == nil {
+		c.watch.gives(p, c)
+		return nil
+	}
+	c.watch.chooses(p, c, to, len(tried) > 0)
+	c.watch.sends(p, to)
+	return to
 }
 
 // try asks one replica, or two if the first is slow to answer.
@@ -188,13 +218,10 @@ func (c *caller) try(p *sim.Proc, q *request, m *Call, until deadline, tried *[]
 	if c.view != nil && c.pool.follow(c.names, c.view.Endpoints[c.name]) {
 		c.watchReplicas(p)
 	}
-	to := c.pool.choose(m.Key, p.Elapsed(), *tried...)
+	to := c.choose(p, m.Key, *tried)
 	if to == nil {
-		c.watch.gives(p, c)
 		return checker.Nil, ErrNoReplica
 	}
-	c.watch.chooses(p, c, to, len(*tried) > 0)
-	c.watch.sends(p, to)
 	*tried = append(*tried, to)
 	m.Try++
 	ask := c.one
@@ -260,7 +287,7 @@ func (c *caller) hedged(p *sim.Proc, m Call, first *endpoint, until deadline) (c
 		return got.value, got.err
 	}
 	second := c.pool.choose(m.Key, p.Elapsed(), first)
-	if second == nil || second == first || !c.budget.Spend() {
+	if second == nil || second == first && c.former.program == nil || !c.budget.Spend() {
 		if second != nil {
 			second.outstanding--
 		}
@@ -295,7 +322,7 @@ const hedgeTry = 1000
 func (c *caller) probe(p *sim.Proc, to *endpoint) {
 	for p.Sleep(c.rand.Duration(0, c.Probe)); ; {
 		began := p.Elapsed()
-		answer, err := sim.Call[Answer](p, to.name, Probe{}, c.Probe/2)
+		answer, err := sim.Call[Answer](p, to.name, Probe{}, c.probeTimeout)
 		to.probed(err == nil)
 		if answer.Draining {
 			c.drains(p, to)

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -195,7 +196,7 @@ func (w *watch) retried(p *sim.Proc, c *caller) {
 	at := pair{p.Node().Name(), c.index}
 	p.Chance(retryBudget)
 	w.retries[at]++
-	most := float64(reserve*p.Node().Incarnation()) + float64(float64(c.Budget)*float64(w.requests[at]))
+	most := float64(c.reserve*p.Node().Incarnation()) + float64(float64(c.Budget)*float64(w.requests[at]))
 	if retries := w.retries[at]; float64(retries) > most {
 		format, args := "%s has made %d retries for %d requests to %s, but its retry budget allows %.0f", []any{at.machine, retries, w.requests[at], c.name, most}
 		if n := w.budgets(c); n > 1 {
@@ -232,7 +233,7 @@ func (w *watch) chooses(p *sim.Proc, c *caller, to *endpoint, isRetry bool) {
 		return
 	}
 	died, now := c.died[to.number], p.World().Now()
-	const fails = 4 // three probes, and the time until the first
+	fails := time.Duration(cmp.Or(to.fall, fall) + 1) // the probes, and the time until the first
 	longDead := func(died time.Duration) bool { return died > 0 && now-max(died, c.born) > fails*c.Probe }
 	if avoided {
 		p.Chance(inRotation)
@@ -249,7 +250,7 @@ func (w *watch) chooses(p *sim.Proc, c *caller, to *endpoint, isRetry bool) {
 		w.fail(p, noDeadServer, "%s sent a request to %s, which has been dead for %v. Its last %d health checks there have failed",
 			p.Node().Name(), to.name, (now - died).Round(time.Millisecond), max(0, -to.probes))
 	case c.Balance == "hash" && !isRetry:
-		most := int(math.Ceil(float64(1.25*float64(total+1)) / float64(max(1, healthy))))
+		most := int(math.Ceil(float64(c.bound*float64(total+1)) / float64(max(1, healthy))))
 		if total+1 > most {
 			p.Chance(boundedLoad)
 		}

@@ -37,6 +37,7 @@ type service struct {
 	to       *request         // processes the events of a queue, or nil
 	key      *yaml.Node       // its name in the file
 	broken   bool             // it has errors, so some of its requests may be missing
+	former   overrides
 }
 
 // request is something that a service can be asked for.

@@ -1,15 +1,17 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
 
 // health is what a caller knows about the health of a replica.
 type health struct {
-	probes   int // in a row with the same result: negative if they failed
-	down     bool
-	draining bool // it finishes its requests and gets no new ones
+	probes     int // in a row with the same result: negative if they failed
+	fall, rise int // if not 0, they replace the constants
+	down       bool
+	draining   bool // it finishes its requests and gets no new ones
 
 	failures  int // requests in a row
 	ejected   bool
@@ -25,6 +27,9 @@ type ejection struct {
 	base     time.Duration // how long the first ejection lasts; the second lasts twice as long
 	longest  time.Duration
 	share    float64 // of the replicas that may be ejected at the same time; one may always be
+
+	// With probation, one failure ejects a readmitted replica again, and only a success forgets its ejections.
+	probation bool
 
 	checked time.Duration // when replicas were last readmitted
 }
@@ -42,6 +47,9 @@ func (e *ejection) judge(all []*endpoint, r *endpoint, now time.Duration, result
 	switch {
 	case result == answered:
 		r.failures = 0
+		if e.probation && !r.ejected {
+			r.ejections = 0
+		}
 	case result == failed && !r.ejected:
 		r.failures++
 	}
@@ -71,7 +79,10 @@ func (e *ejection) readmit(all []*endpoint, now time.Duration) {
 			switch {
 			case r.ejected && at-r.changed >= min(time.Duration(r.ejections)*e.base, e.longest):
 				r.ejected, r.changed = false, at
-			case !r.ejected && r.ejections > 0 && at-r.changed >= e.interval:
+				if e.probation {
+					r.failures = e.failures - 1
+				}
+			case !r.ejected && r.ejections > 0 && at-r.changed >= e.interval && !e.probation:
 				r.ejections--
 			}
 		}
@@ -82,16 +93,17 @@ func (e *ejection) readmit(all []*endpoint, now time.Duration) {
 	}
 }
 
-// probed records the result of an active health check. As in HAProxy, 3 failures in a row take a
-// replica out of the rotation, and 2 successes return it.
+// As in HAProxy, 3 failed health checks in a row take a replica out of the rotation, and 2 successes return it.
+const fall, rise = 3, 2
+
+// probed records the result of an active health check.
 func (r *endpoint) probed(ok bool) {
-	const fall, rise = 3, 2
 	if ok {
 		r.probes = max(r.probes, 0) + 1
 	} else {
 		r.probes = min(r.probes, 0) - 1
 	}
-	r.down = r.probes <= -fall || r.down && r.probes < rise
+	r.down = r.probes <= -cmp.Or(r.fall, fall) || r.down && r.probes < cmp.Or(r.rise, rise)
 }
 
 // rotation returns the replicas that may get requests. If too few are healthy, it returns all that are

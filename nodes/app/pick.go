@@ -37,6 +37,7 @@ type endpoint struct {
 	credit      int  // of round robin
 	outstanding int  // requests without an answer yet
 	inFlight    int  // the same, counted by the checks
+	sent        int  // requests so far, counted by the balancer of a former system
 	latency     average
 	health
 
@@ -209,7 +210,7 @@ func (r *endpoint) expected(now time.Duration) float64 {
 	if r.latency.value == 0 && r.outstanding > 0 {
 		return unknown + float64(r.outstanding)
 	}
-	faded := float64(r.latency.value * decay(now-r.latency.at))
+	faded := float64(r.latency.value * r.latency.weight(now))
 	return float64(faded * float64(r.outstanding+1))
 }
 
@@ -218,19 +219,25 @@ func (r *endpoint) expected(now time.Duration) float64 {
 type average struct {
 	value float64
 	at    time.Duration // of the last sample
+
+	halfLife time.Duration // 0 is the default
+	smooth   bool          // a sample above it counts like any other
 }
 
 func (a *average) observe(sample, now time.Duration) {
-	old := decay(now - a.at)
+	old, first := a.weight(now), a.value == 0
 	a.at = now
-	a.value = max(float64(sample), float64(a.value*old)+float64(float64(sample)*(1-old)))
+	a.value = float64(a.value*old) + float64(float64(sample)*(1-old))
+	if first || !a.smooth {
+		a.value = max(a.value, float64(sample))
+	}
 }
 
-// decay is the weight of a sample of this age. It halves every 7 s, which is close to Finagle's decay
+// weight is how much the average still counts. By default it halves every 7 s, which is close to Finagle's decay
 // time of 10 s. Between, it is linear, and so equal on all machines.
-func decay(age time.Duration) float64 {
-	const halfLife = 7 * time.Second
-	age = min(max(age, 0), 1000*halfLife)
+func (a *average) weight(now time.Duration) float64 {
+	halfLife := cmp.Or(a.halfLife, 7*time.Second)
+	age := min(max(now-a.at, 0), 1000*halfLife)
 	part := float64(age%halfLife) / float64(halfLife)
 	return math.Ldexp(1-float64(part/2), -int(age/halfLife))
 }
@@ -245,8 +252,10 @@ type boundedHash struct {
 	bound   float64
 }
 
+const hashBound = 1.25
+
 func newBoundedHash(all []*endpoint) *boundedHash {
-	h := &boundedHash{all: all, numbers: map[string]int{}, bound: 1.25}
+	h := &boundedHash{all: all, numbers: map[string]int{}, bound: hashBound}
 	var names []string
 	for _, r := range all {
 		h.numbers[r.name] = r.number

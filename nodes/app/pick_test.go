@@ -145,7 +145,7 @@ func TestPeakEWMA(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		age := time.Duration(rapid.Int64Range(0, int64(100*halfLife)).Draw(t, "age"))
-		if exact, got := math.Exp2(-float64(age)/float64(halfLife)), decay(age); got < exact*(1-1e-9) || got > exact*1.0615 {
+		if exact, got := math.Exp2(-float64(age)/float64(halfLife)), new(average).weight(age); got < exact*(1-1e-9) || got > exact*1.0615 {
 			t.Fatalf("decay(%v) = %v, exact is %v", age, got, exact)
 		}
 	})

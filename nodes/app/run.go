@@ -44,6 +44,9 @@ type stats struct {
 	counts
 	waited  time.Duration
 	latency histogram
+
+	ejections    int // by the balancer of a former system
+	longestQueue int // at the gate of a replica
 }
 
 type counts struct {
@@ -63,6 +66,9 @@ type counts struct {
 
 // names returns the names of a service's replicas.
 func (s *service) names(is *settings) []string {
+	if s.former.nodes != nil {
+		return s.former.nodes
+	}
 	var names []string
 	for i := range is.Replicas {
 		names = append(names, s.name+"-"+strconv.Itoa(is.first()+i))
@@ -112,13 +118,16 @@ func (a *app) servers(knobs scenarios.Values) (names []string) {
 	return names
 }
 
-func (a *app) place(c *scenarios.Cluster) {
-	r := &run{app: a, mutants: kit.Injected[mutants](c), watch: newWatch(), cluster: c, named: map[string]*request{}, users: map[string]callers{}, certificates: map[string]Certificate{}}
+func (a *app) place(c *scenarios.Cluster) { a.deploy(c, c.Values, kit.Injected[mutants](c)) }
+
+// deploy adds all services to the world.
+func (a *app) deploy(c *scenarios.Cluster, values scenarios.Values, injected mutants) {
+	r := &run{app: a, mutants: injected, watch: newWatch(), cluster: c, named: map[string]*request{}, users: map[string]callers{}, certificates: map[string]Certificate{}}
 	c.SetState(r)
 	knobs := make([]scenarios.Values, len(a.services))
 	for i, s := range a.services {
 		d := &deployed{service: s, sold: map[string]int{}}
-		d.settings, knobs[i] = a.resolve(s, c.Values)
+		d.settings, knobs[i] = a.resolve(s, values)
 		if s.store != nil {
 			d.pieces = kit.Settings[storeSettings](knobs[i]).Pieces
 		}

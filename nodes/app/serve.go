@@ -111,6 +111,9 @@ type server struct {
 
 // boot is the program of a replica.
 func (r *run) boot(s *deployed) func(p *sim.Proc) {
+	if s.former.program != nil {
+		return func(p *sim.Proc) { s.former.program(r, p) }
+	}
 	return func(p *sim.Proc) {
 		i := slices.Index(s.names, p.Node().Name())
 		s.died[i] = 0

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/former"
 	"github.com/orrery-sim/orrery/nodes/cache"
 	"github.com/orrery-sim/orrery/nodes/jobs"
 	"github.com/orrery-sim/orrery/nodes/queue"
@@ -94,6 +95,9 @@ func (r *run) placeStore(s *deployed, knobs scenarios.Values) {
 		delete(knobs, k.Name) // the system's own has another meaning
 	}
 	s.part = &part{run: r, Cluster: r.cluster.Part(s.name, system, s.names, knobs), pools: map[string]*sessions{}, history: &history{}}
+	if s.former.monitors != nil {
+		s.part.Values[former.MonitorNames] = strings.Join(s.former.monitors, " ")
+	}
 	switch {
 	case s.of != nil:
 		cache.Place(s.part.Cluster, behind{r.services[s.of.index]})

@@ -26,6 +26,7 @@ var System = func() *scenarios.System {
 	s := base()
 	s.Fields, s.Describe = []string{"users", "defaults", "services", "kubernetes"}, describe
 	s.Import = importer.Files
+	s.Replaces = scenarios.Catalog{formerService(), formerTiers()}
 	s.Place = func(*scenarios.Cluster) { panic("app: the scenario describes no application") }
 	return s
 }()

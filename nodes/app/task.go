@@ -99,6 +99,7 @@ func (t *task) queue(p *sim.Proc) error {
 		t.decide(false)
 	} else {
 		t.gate.Enter(t.Priority, t.decide)
+		t.stats.longestQueue = max(t.stats.longestQueue, t.gate.Waiting())
 	}
 	if t.admission != undecided {
 		return t.begin(p)

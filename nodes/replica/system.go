@@ -3,9 +3,11 @@ package replica
 import (
 	"embed"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/former"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
@@ -177,6 +179,8 @@ func place(c *scenarios.Cluster) {
 	}
 	if g.Failover == "manual" {
 		g.monitors = []string{c.NodeName("operator")}
+	} else if names := c.Values[former.MonitorNames]; names != "" {
+		g.monitors = strings.Fields(names)
 	} else {
 		for i := range g.Monitors {
 			g.monitors = append(g.monitors, c.NodeName("m"+strconv.Itoa(i+1)))
