@@ -98,7 +98,7 @@ func (f *follower) condense(r *Run) {
 	f.digest = sim.Digest(struct {
 		earlier uint64
 		ops     []checker.Operation
-	}{f.digest, ops})
+	}{f.digest, r.withoutErrors(ops)})
 	f.digested = f.added
 	r.clients.add(ops, r.marks())
 	if f.forgets {

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -69,7 +70,7 @@ type numbers struct {
 }
 
 // allOutages is a measure that only texts about single runs use. The longest outage says more about the mean run.
-var allOutages = Measure{Name: "all-outages", Help: "time in which clients waited and none got an answer", Unit: UnitTime}
+var allOutages = Measure{Name: "all-outages", Help: "time in which operations failed and none succeeded", Unit: UnitTime}
 
 // numbers returns the measures of a run, and the verdicts of its checks.
 func (r *Report) numbers() *numbers {
@@ -134,5 +135,5 @@ func (r *Report) parts() stretches {
 			marks = append(marks, mark{p.From, p.Faults})
 		}
 	}
-	return divide(marks, r.At)
+	return divide(marks, cmp.Or(r.loadEnd, r.At))
 }

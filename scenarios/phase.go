@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 
@@ -18,15 +17,18 @@ type Phase struct {
 	Operations int           `json:"operations"`
 	OK         int           `json:"ok"`
 	Failed     int           `json:"failed"`
-	Unknown    int           `json:"unknown"`
+	Unknown    int           `json:"unknown"`           // they may have taken effect
+	Pending    int           `json:"pending,omitempty"` // those of Unknown that never returned, because the run or their client ended
+
+	// Goodput is the number of successes per second. The time after the end of the load does not count.
+	Goodput float64 `json:"ok_per_second"`
 
 	// Latency of the operations that were ok.
 	P50 time.Duration `json:"p50_ns"`
 	P99 time.Duration `json:"p99_ns"`
 	Max time.Duration `json:"max_ns"`
 
-	// Unavailable is the time in which clients waited and none got an answer. Only gaps
-	// longer than Gap count.
+	// Unavailable is the part of [Report.Outages] that lies in the phase.
 	Unavailable time.Duration `json:"unavailable_ns"`
 
 	Tiers []Tier `json:"tiers,omitempty"` // for the operations of the phase, see [Report.Tiers]
@@ -35,66 +37,88 @@ type Phase struct {
 	Asked int `json:"asked"`
 }
 
-// Gap is the shortest time without answers that counts as unavailable.
-const Gap = 250 * time.Millisecond
+// Unsuccessful returns the number of operations that returned an error or timed out.
+func (p Phase) Unsuccessful() int { return p.Failed + p.Unknown - p.Pending }
 
-// availability divides a run into phases and finds its outages. It needs each operation only once, in
-// the order of their calls, so a long run can forget them.
+// availability is the account of how the clients fared: phases, outages and errors. It needs each operation only
+// once, in the order of their calls, so a long run can forget them.
 type availability struct {
-	phases  []Phase
-	outages []Period // longer than [Gap]
+	silences
+	phases []Phase
+	errors errorCounts
 
-	ended     bool
-	marks     int             // number of marks that have passed
-	latencies Latencies       // of the current phase
-	answers   []time.Duration // sorted, without those that have passed
-	busy      time.Duration   // until when some client waits
-	// Since when clients have waited without an answer: in the run, and in the phase. Or never.
-	silent, silentPhase time.Duration
+	loadEnd   time.Duration // only the final reads are called later
+	timeout   time.Duration // of operations; 0 if it is unknown
+	runEnd    time.Duration // never, until finish
+	marks     int           // number of marks that have passed
+	latencies Latencies     // of the current phase
+	underLoad int           // number of its successes that were called before loadEnd
 }
 
-const never = math.MaxInt64
+func newAvailability(loadEnd, timeout time.Duration) *availability {
+	return &availability{phases: []Phase{{}}, loadEnd: loadEnd, timeout: timeout, runEnd: never}
+}
 
-func newAvailability() *availability {
-	return &availability{phases: []Phase{{}}, silent: never, silentPhase: never}
+// openAccount returns the account for a run. The load and the timeouts of a driven run are unknown.
+func (r *Run) openAccount() *availability {
+	if r.driver != nil {
+		return newAvailability(never, 0)
+	}
+	return newAvailability(r.Scenario.Run+r.Scenario.Settle, r.Scenario.Workload.Timeout)
 }
 
 // add counts operations. The marks must contain all those before the last operation was called.
 func (a *availability) add(ops []checker.Operation, marks []mark) {
 	for i := range ops {
-		op := &ops[i]
-		call, ret := time.Duration(op.Call), time.Duration(op.Return)
-		a.pass(call, marks)
-		a.silent, a.silentPhase, a.busy = min(a.silent, call), min(a.silentPhase, call), max(a.busy, ret)
-		f := a.phase()
-		f.Operations++
-		f.Asked++
-		switch op.Outcome {
-		case checker.OutcomeOK:
-			f.OK++
-			f.Max = max(f.Max, ret-call)
-			a.latencies.Add(ret - call)
-			at, _ := slices.BinarySearch(a.answers, ret)
-			a.answers = slices.Insert(a.answers, at, ret)
-		case checker.OutcomeFailed:
-			f.Failed++
-		default:
-			f.Unknown++
-		}
+		a.passMarks(time.Duration(ops[i].Call), marks)
+		a.count(&ops[i])
 	}
+}
+
+func (a *availability) count(op *checker.Operation) {
+	f, w := a.phase(), Period{time.Duration(op.Call), time.Duration(op.Return)}
+	f.Operations++
+	f.Asked++
+	switch op.Outcome {
+	case checker.OutcomeOK:
+		f.OK++
+		f.Max = max(f.Max, w.Length())
+		a.latencies.Add(w.Length())
+		if w.From < a.loadEnd {
+			a.underLoad++
+		}
+		a.wait(w, true, false)
+		return
+	case checker.OutcomeFailed:
+		f.Failed++
+	default:
+		f.Unknown++
+	}
+	if op.Return != checker.Never {
+		a.errors.add(op)
+		a.wait(w, false, true)
+		return
+	}
+	f.Pending++
+	if w.To = a.runEnd; a.timeout > 0 {
+		w.To = w.From + a.timeout // a client that has crashed does not wait for ever
+	}
+	a.wait(w, false, w.To <= a.runEnd)
 }
 
 // finish adds the last operations of a run, once.
 func (a *availability) finish(ops []checker.Operation, marks []mark, end time.Duration) {
-	if a.ended {
+	if a.runEnd != never {
 		return
 	}
-	a.ended = true
+	a.runEnd = end
 	marks = slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.at >= end })
 	a.add(ops, marks)
-	a.pass(end, marks)
-	a.endOutage(end)
+	a.passMarks(end, marks)
 	a.endPhase(end)
+	a.silences.finish(end)
+	a.divideOutages()
+	slices.SortStableFunc(a.errors, func(x, y ErrorCount) int { return y.Count - x.Count })
 	i := 0
 	for _, m := range marks {
 		for a.phases[i].From < m.at {
@@ -106,54 +130,38 @@ func (a *availability) finish(ops []checker.Operation, marks []mark, end time.Du
 
 func (a *availability) phase() *Phase { return &a.phases[len(a.phases)-1] }
 
-// pass moves on to a time, by way of the marks and answers before it.
-func (a *availability) pass(to time.Duration, marks []mark) {
+// passMarks begins the phases up to a time.
+func (a *availability) passMarks(to time.Duration, marks []mark) {
 	for a.marks < len(marks) && marks[a.marks].at <= to {
 		at := marks[a.marks].at
 		a.marks++
-		a.passAnswers(at)
 		if at > a.phase().From {
 			a.endPhase(at)
 			a.phases = append(a.phases, Phase{From: at})
 		}
 	}
-	a.passAnswers(to)
-}
-
-func (a *availability) passAnswers(to time.Duration) {
-	n := 0
-	for ; n < len(a.answers) && a.answers[n] < to; n++ {
-		a.endOutage(a.answers[n])
-		a.phase().Unavailable += a.endSilence(&a.silentPhase, a.answers[n])
-	}
-	a.answers = slices.Delete(a.answers, 0, n)
-}
-
-func (a *availability) endOutage(at time.Duration) {
-	if length := a.endSilence(&a.silent, at); length > 0 {
-		a.outages = append(a.outages, Period{at - length, at})
-	}
 }
 
 func (a *availability) endPhase(at time.Duration) {
 	f := a.phase()
-	f.Unavailable += a.endSilence(&a.silentPhase, at)
 	f.To, f.P50, f.P99 = at, a.latencies.Percentile(50), a.latencies.Percentile(99)
-	a.latencies = Latencies{}
+	if loaded := min(at, a.loadEnd) - f.From; loaded > 0 {
+		f.Goodput = float64(a.underLoad) / loaded.Seconds()
+	}
+	a.latencies, a.underLoad = Latencies{}, 0
 }
 
-// endSilence returns the length of a time without answers if it is longer than [Gap]. The next one
-// begins at once if another client waits.
-func (a *availability) endSilence(since *time.Duration, at time.Duration) time.Duration {
-	length := at - *since
-	*since = never
-	if a.busy > at {
-		*since = at
+// divideOutages gives each phase its part of the outages.
+func (a *availability) divideOutages() {
+	i := 0
+	for _, o := range a.outages {
+		for ; ; i++ {
+			f := &a.phases[i]
+			if f.Unavailable += max(0, min(o.To, f.To)-max(o.From, f.From)); o.To <= f.To {
+				break
+			}
+		}
 	}
-	if length > Gap {
-		return length
-	}
-	return 0
 }
 
 // mark is a time at which the set of active faults changes.

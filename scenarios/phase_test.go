@@ -39,7 +39,7 @@ func TestPhases(t *testing.T) {
 	}
 	marks := []mark{{100 * ms, []string{"crash n1"}}, {100 * ms, []string{"crash n1", "pause n2"}}, {700 * ms, nil}, {1000 * ms, []string{"late"}}}
 	var b strings.Builder
-	a := newAvailability()
+	a := newAvailability(never, 0)
 	a.finish(ops, marks, 1000*ms)
 	for _, p := range a.phases {
 		fmt.Fprintf(&b, "%v-%v %v: %d asked %d ok %d failed %d unknown, %v %v %v, %v\n",
@@ -58,15 +58,15 @@ func TestPhases(t *testing.T) {
 // operations in several parts.
 func TestPhasesOracle(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		const end = 1500
+		const end = 1000 // so no pause of the clients is unusually long
 		ops := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) checker.Operation {
-			call := rapid.Int64Range(0, end).Draw(t, "call")
+			call := rapid.Int64Range(0, end-1).Draw(t, "call")
 			return op(call, rapid.Int64Range(call+1, end+1).Draw(t, "return"), checker.Outcome(rapid.IntRange(0, 2).Draw(t, "outcome")))
 		}), 0, 8).Draw(t, "ops")
 		slices.SortStableFunc(ops, func(a, b checker.Operation) int { return cmp.Compare(a.Call, b.Call) })
 		at := rapid.Int64Range(0, end-1).Draw(t, "mark")
 		marks := []mark{{time.Duration(at) * ms, []string{"x"}}}
-		a := newAvailability()
+		a := newAvailability(never, 0)
 		part := rapid.IntRange(0, len(ops)).Draw(t, "part")
 		a.add(ops[:part], marks)
 		a.finish(ops[part:], marks, end*ms)
@@ -87,29 +87,35 @@ func TestPhasesOracle(t *testing.T) {
 }
 
 // silence counts the milliseconds of outages in [from, to).
-func silence(ops []checker.Operation, from, to int64) time.Duration {
-	var total, begin time.Duration = 0, -1
-	end := func(now time.Duration) {
-		if begin >= 0 && now-begin > Gap {
-			total += now - begin
+func silence(ops []checker.Operation, from, to int64) (total time.Duration) {
+	const last = 1000
+	var begin, waited int64 = -1, 0
+	harmful := false
+	end := func() {
+		if begin >= 0 && harmful && time.Duration(waited-begin)*ms > Gap {
+			total += time.Duration(max(0, min(waited, to)-max(begin, from))) * ms
 		}
-		begin = -1
+		begin, harmful = -1, false
 	}
-	for m := from; m < to; m++ {
-		now := time.Duration(m) * ms
-		for i := range ops {
-			if ops[i].Outcome == checker.OutcomeOK && time.Duration(ops[i].Return) == now {
-				end(now)
-			}
+	for m := range int64(last) {
+		now := m * int64(ms)
+		if slices.ContainsFunc(ops, func(op checker.Operation) bool { return !failed(&op) && op.Return == now }) {
+			end()
 		}
-		for i := range ops {
-			call, ret := time.Duration(ops[i].Call), time.Duration(ops[i].Return)
-			if begin < 0 && call <= now && ret > now {
-				begin = now
+		for _, op := range ops {
+			if op.Call > now || op.Return <= now {
+				continue
 			}
+			if !failed(&op) && op.Return-op.Call < (m-waited)*int64(ms) {
+				end()
+			}
+			if begin < 0 {
+				begin = m
+			}
+			waited, harmful = m+1, harmful || failed(&op)
 		}
 	}
-	end(time.Duration(to) * ms)
+	end()
 	return total
 }
 

@@ -42,9 +42,10 @@ type Report struct {
 	Actions  int           `json:"fault_actions,omitempty"` // actions of faults that began
 	Idle     []string      `json:"idle_faults,omitempty"`   // those without any effect, and why
 	Untested []string      `json:"untested,omitempty"`      // what the run could not have shown
-	Outage   time.Duration `json:"outage_ns"`               // time during which clients waited and none got an answer, see [Gap]
+	Outage   time.Duration `json:"outage_ns"`               // time in which operations failed and none succeeded, see [Gap]
 	Longest  time.Duration `json:"longest_outage_ns"`       // without an answer between
 	Outages  []Period      `json:"outages,omitempty"`
+	Errors   []ErrorCount  `json:"errors,omitempty"`      // of operations, the most frequent first
 	Lost     *int          `json:"lost_writes,omitempty"` // acknowledged writes that are gone at the end; nil if that is unknown
 	Stale    *Staleness    `json:"stale_reads,omitempty"` // set by [Report.Staleness]
 	Timeline []Moment      `json:"timeline"`
@@ -72,6 +73,7 @@ type Report struct {
 	forgot    bool   // the history lacks operations, see [Options.Forget]
 	eventHash uint64 // of the events alone, see sim.World.Hash
 	breaches  []Breach
+	loadEnd   time.Duration
 }
 
 // Setting is a knob's value in a run.
@@ -226,9 +228,9 @@ func (r *Run) count(rep *Report) {
 	w := r.World
 	rep.At, rep.Events, rep.Messages, rep.eventHash = w.Now(), w.Events(), w.Messages(), w.Hash()
 	rep.history.Ops = r.Workload.History().Ops
-	rep.Hash = rep.hash(0, rep.history.Ops)
+	rep.Hash = rep.hash(0, r.withoutErrors(rep.history.Ops))
 	if f := r.follower; f != nil {
-		rep.Hash = rep.hash(f.digest, rep.history.Ops[f.digested:])
+		rep.Hash = rep.hash(f.digest, r.withoutErrors(rep.history.Ops[f.digested:]))
 		rep.forgot = f.forgot()
 	}
 	rep.Timeline, rep.breaches = r.timeline(), r.Cluster.breaches
@@ -242,6 +244,7 @@ func (r *Run) count(rep *Report) {
 	sortServed(rep.Served)
 	r.finishClients()
 	rep.Phases, rep.Outages = r.clients.phases, r.clients.outages
+	rep.Errors, rep.loadEnd = r.clients.errors, min(r.clients.loadEnd, rep.At)
 	rep.Outage, rep.Longest = total(rep.Outages)
 	for _, n := range w.Nodes() {
 		rep.Syncs += n.Usage(sim.DiskSync).Count
@@ -416,6 +419,9 @@ func (r *Run) command() string {
 	}
 	if o.For > 0 {
 		line += " --for " + o.For.String()
+	}
+	if o.MaxWaiting > 0 {
+		line += fmt.Sprintf(" --max-waiting %d", o.MaxWaiting)
 	}
 	if o.Until > 0 {
 		line += " --until " + o.Until.String()

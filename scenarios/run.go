@@ -29,6 +29,8 @@ type Options struct {
 	// Forget lets a long run forget most operations of the clients, so that it needs less memory.
 	// Systems must allow it, see [System.Forgets].
 	Forget bool
+	// MaxWaiting ends a run whose queues grow without end, see sim.Config.WaitingLimit. 0 means 200,000.
+	MaxWaiting int
 	// Checking detects messages that are changed after they were sent, see sim.Config. It
 	// does not change the run.
 	Checking bool
@@ -102,6 +104,9 @@ func NewRun(s *Scenario, o Options) (*Run, error) {
 		return nil, err
 	}
 	values, err := s.Settings(o)
+	if o.MaxWaiting < 0 {
+		err = errors.Join(err, fmt.Errorf("max-waiting is %d, expected a positive number", o.MaxWaiting))
+	}
 	if o.Until < 0 {
 		err = errors.Join(err, fmt.Errorf("until is %v, expected a positive time", o.Until))
 	}
@@ -169,7 +174,7 @@ func (o *Options) Extend(s *Scenario) *Scenario {
 
 // place creates the world with its servers and clients. It returns errors in the labels.
 func place(s *Scenario, o Options, values Values) (*Run, []problem) {
-	w := sim.New(sim.Config{Seed: o.Seed, Link: s.Link, Checking: o.Checking})
+	w := sim.New(sim.Config{Seed: o.Seed, Link: s.Link, Checking: o.Checking, WaitingLimit: o.maxWaiting()})
 	r := &Run{Scenario: s, Options: o, World: w}
 	r.Cluster = &Cluster{Values: values, system: s.System, world: w, servers: s.System.serverNames(s.Nodes, values), mutant: o.mutant(s)}
 	s.System.Place(r.Cluster)
@@ -308,7 +313,7 @@ func (r *Run) Start() {
 	if r.driver == nil { // a driver ends its faults itself
 		r.World.At(s.Run, "the faults end", r.Faults.Stop)
 	}
-	r.ledger, r.clients = newLedger(r), newAvailability()
+	r.ledger, r.clients = newLedger(r), r.openAccount()
 	r.follow()
 	for _, name := range s.Checks {
 		if c := s.System.check(name); c.Watch != nil {
@@ -356,7 +361,7 @@ func (r *Run) Pass(stop func() bool) sim.Outcome {
 			step = min(step, end-w.Now())
 		}
 		if out := r.step(step, stop); !out.OK() {
-			return out
+			return r.adviseOnQueue(out)
 		}
 		if f := r.follower; f != nil {
 			if f.violated(r) {

@@ -15,7 +15,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// WriteText writes the report for people: the outcome, what was run, what happened, how the
+// WriteText writes the report for people: the outcome, the harm, what was run, what happened, how the
 // clients fared, the checks, and the command that repeats the run.
 func (r *Report) WriteText(out io.Writer) error {
 	var b strings.Builder
@@ -23,7 +23,6 @@ func (r *Report) WriteText(out io.Writer) error {
 	brief.writeHead(&b)
 	brief.writeTimeline(&b)
 	brief.writePhases(&b)
-	r.writeLoss(&b)
 	r.writeTiers(&b)
 	r.writeServices(&b)
 	r.writeMeasures(&b)
@@ -38,7 +37,10 @@ func (r *Report) WriteJSON(out io.Writer) error {
 	r.Staleness()
 	e := json.NewEncoder(out)
 	e.SetIndent("", "  ")
-	return e.Encode(r)
+	return e.Encode(struct {
+		*Report
+		Harm []string `json:"harm,omitempty"`
+	}{r, r.Harm()})
 }
 
 func (r *Report) writeHead(b *strings.Builder) {
@@ -50,6 +52,7 @@ func (r *Report) writeHead(b *strings.Builder) {
 	if r.Shows != "" {
 		fmt.Fprintf(b, "%s\n", r.Shows)
 	}
+	r.writeHarm(b)
 	if r.Story != nil && len(r.Story.Sentences) > 0 {
 		fmt.Fprintf(b, "\n%s", r.Story)
 	}
@@ -131,37 +134,6 @@ func (r *Report) writeTimeline(b *strings.Builder) {
 			who = "*"
 		}
 		fmt.Fprintf(b, "  %8s  %-4s %s\n", seconds(m.At), who, m)
-	}
-}
-
-func (r *Report) writePhases(b *strings.Builder) {
-	fmt.Fprintf(b, "\n%-19s %10s %7s %7s %9s %7s %7s %7s %7s  %s\n",
-		"phase", "operations", "ok/s", "failed", "timed out", "p50", "p99", "max", "outage", "active faults")
-	outage := false
-	for _, p := range r.Phases {
-		length := (p.To - p.From).Seconds()
-		if length <= 0 {
-			continue
-		}
-		outage = outage || p.Unavailable > 0
-		fmt.Fprintf(b, "%8s - %8s %10d %7.1f %7d %9d %7s %7s %7s %7s  %s\n",
-			seconds(p.From), seconds(p.To), p.Operations, float64(p.OK)/length, p.Failed, p.Unknown,
-			short(p.P50), short(p.P99), short(p.Max), short(p.Unavailable), faultNames(p.Faults))
-	}
-	if outage {
-		fmt.Fprintf(b, "(outage: clients waited, and none got an answer for more than %v; in all %s of %s, the longest %s)\n",
-			Gap, short(r.Outage), short(r.At), short(r.Longest))
-	}
-}
-
-// writeLoss writes what clients lost: fresh answers, and acknowledged writes.
-func (r *Report) writeLoss(b *strings.Builder) {
-	if s := r.Staleness(); s != nil && s.Stale > 0 {
-		fmt.Fprintf(b, "(stale reads: %.3g%% of %s returned an overwritten value, the oldest after %s)\n",
-			float64(100*float64(s.Stale))/float64(s.Reads), record.Count(s.Reads, "read"), short(s.Oldest))
-	}
-	if r.Lost != nil && *r.Lost > 0 {
-		fmt.Fprintf(b, "(lost writes: %s gone at the end)\n", record.Count(*r.Lost, "acknowledged write"))
 	}
 }
 

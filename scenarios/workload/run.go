@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 	"time"
@@ -164,12 +165,25 @@ func (r *Run) do(p *sim.Proc, session Session, g *Client, client string, op Op) 
 	}
 	done := checker.Operation{Client: client, Op: op.Name, Key: op.Key, Input: op.Input}
 	record.Do(p, &r.ops, done, op.String(), func(o *checker.Operation) {
+		p.SetErr(nil)
+		began := p.Elapsed()
 		o.Output, o.Outcome = session.Do(p, op, r.spec.Timeout)
 		g.learn(op, o.Output, o.Outcome)
 		if o.Outcome != checker.OutcomeOK {
-			o.Output = checker.Nil
+			o.Output, o.Error = checker.Nil, errorText(p.Err(), p.Elapsed()-began >= r.spec.Timeout)
 		}
 		done = *o
 	})
 	return done.Output, done.Outcome
+}
+
+// errorText says why an operation did not succeed, or returns "" if that is unknown.
+func errorText(err error, late bool) string {
+	switch {
+	case errors.Is(err, sim.ErrTimeout), err == nil && late:
+		return sim.ErrTimeout.Error()
+	case err != nil:
+		return err.Error()
+	}
+	return ""
 }
