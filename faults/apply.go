@@ -19,6 +19,8 @@ type actionRun struct {
 	text  string // the action with the nodes that it affects
 	rand  *sim.Rand
 	nodes []*machine
+
+	filter *requestFilter // nil unless it selects requests
 }
 
 func (a *actionRun) amount(i int) Amount { return a.action.Amounts[i] }
@@ -204,7 +206,8 @@ func intercept(effect func(a *Action) sim.Interception) func(a *actionRun) (func
 	return func(a *actionRun) (func(), error) {
 		i := effect(&a.action)
 		i.Requests = a.action.Word
-		i.Match = func(request any) bool { return matchesRequest(i.Requests, sim.TraceName(request)) }
+		a.filter = &requestFilter{pattern: i.Requests}
+		i.Match = a.filter.match
 		return a.onNodes(func(m *machine) func() { return m.node.Intercept(i).Restore }), nil
 	}
 }

@@ -114,7 +114,7 @@ func (f Fault) conditions() []Condition {
 
 // check resolves the action as far as possible before the run.
 func (a Action) check(c Cluster) *Error {
-	if err := a.checkCommand(c); err != nil {
+	if err := cmp.Or(a.checkCommand(c), a.checkRequests(c)); err != nil {
 		return err
 	}
 	r := newResolver(c, c.World().Rand("fault", "check"))

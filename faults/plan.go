@@ -21,6 +21,9 @@ type Plan struct {
 	stopped  bool
 	watcher  *watcher // nil until a fault or a storm needs moments
 	drawn    Schedule // by dense storms
+
+	tallies     []*tally // of all actions that began
+	conditional Schedule // the faults that wait for a role
 }
 
 // Effect is an action that is active.
@@ -129,6 +132,7 @@ func (p *Plan) schedule(f Fault) {
 		r.await(m, f.At, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
 		return
 	}
+	p.conditional = append(p.conditional, f)
 	p.at(f.At, "waiting for "+f.After.String(), r.scope, func() {
 		r.when(f.After, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
 	})

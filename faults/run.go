@@ -214,11 +214,13 @@ func (r *faultRun) apply(found *resolved, s *scope, then func(done bool)) {
 		return
 	}
 	p.record(LogEntry{Fault: r.line, Text: text})
+	t := &tally{actionRun: a, fault: r.line, since: r.now(), count: found.entry.affects.watch(a)}
+	p.tallies = append(p.tallies, t)
 	if undo != nil {
 		s.text = text
 		p.active = append(p.active, &activeEffect{
 			Effect: Effect{Fault: r.line, Text: text, Nodes: names(a.nodes), Links: found.links, Since: r.now(), Until: s.end()},
-			scope:  s, undo: undo, met: found.entry.affects.watch(a),
+			scope:  s, undo: undo, met: t.end,
 		})
 	}
 	then(undo != nil)

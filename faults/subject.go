@@ -105,9 +105,14 @@ func (u *subject) watch(a *actionRun) (end func() (met Met, idle string)) {
 	}
 	return func() (Met, string) {
 		met := Met{u.count(a) - before, u.what}
+		if a.filter != nil { // a node counts the calls of all its faults together
+			met.Count = min(met.Count, a.filter.matches)
+		}
 		switch {
 		case met.Count > 0 || u.none == "":
 			return met, ""
+		case a.filter != nil && a.filter.matches == 0 && len(a.filter.others) > 0:
+			return met, a.filter.whyIdle()
 		case u.links != nil:
 			return met, u.none + " meanwhile"
 		case len(a.nodes) > 1:

@@ -86,6 +86,9 @@ func (r *Run) blindSpots(rep *Report) []string {
 	if len(rep.Checks) == 0 {
 		list = append(list, noCheck)
 	}
+	if rep.hitNothing() {
+		list = append(list, noHit)
+	}
 	if rep.Outage > rep.At/2 {
 		list = append(list, "no client got an answer for most of the run")
 	}

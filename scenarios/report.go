@@ -38,12 +38,14 @@ type Report struct {
 	Syncs    uint64        `json:"fsyncs"`   // of all disks
 	Hash     string        `json:"hash"`     // of the events, the operations and the verdicts; empty if a process hung
 	Checks   []Result      `json:"checks"`
-	Storm    []string      `json:"storm,omitempty"`         // the random faults
-	Actions  int           `json:"fault_actions,omitempty"` // actions of faults that began
-	Idle     []string      `json:"idle_faults,omitempty"`   // those without any effect, and why
-	Untested []string      `json:"untested,omitempty"`      // what the run could not have shown
-	Outage   time.Duration `json:"outage_ns"`               // time in which operations failed and none succeeded, see [Gap]
-	Longest  time.Duration `json:"longest_outage_ns"`       // without an answer between
+	Storm    []string      `json:"storm,omitempty"`          // the random faults
+	Actions  int           `json:"fault_actions,omitempty"`  // actions of faults that began
+	Idle     []string      `json:"idle_faults,omitempty"`    // those without any effect, and why
+	Skipped  []string      `json:"skipped_faults,omitempty"` // actions that did not begin, and why
+	Hits     []faults.Hit  `json:"fault_hits,omitempty"`     // what each fault has hit
+	Untested []string      `json:"untested,omitempty"`       // what the run could not have shown
+	Outage   time.Duration `json:"outage_ns"`                // time in which operations failed and none succeeded, see [Gap]
+	Longest  time.Duration `json:"longest_outage_ns"`        // without an answer between
 	Outages  []Period      `json:"outages,omitempty"`
 	Errors   []ErrorCount  `json:"errors,omitempty"`      // of operations, the most frequent first
 	Lost     *int          `json:"lost_writes,omitempty"` // acknowledged writes that are gone at the end; nil if that is unknown
@@ -239,7 +241,7 @@ func (r *Run) count(rep *Report) {
 			rep.history.Nemesis = append(rep.history.Nemesis, checker.NemesisEvent{At: int64(m.At), Text: m.Text})
 		}
 	}
-	rep.Actions, rep.Idle = r.actions()
+	rep.addHits(r.Faults.Hits())
 	rep.Served = slices.Clone(r.served)
 	sortServed(rep.Served)
 	r.finishClients()
@@ -354,19 +356,6 @@ func (r *Run) timeline() []Moment {
 	}
 	sortMoments(list)
 	return list
-}
-
-// actions returns the number of actions that began, and those without any effect.
-func (r *Run) actions() (began int, idle []string) {
-	for _, d := range r.Faults.Log() {
-		if !d.Undo && d.Skipped == "" {
-			began++
-		}
-		if d.Idle != "" {
-			idle = append(idle, fmt.Sprintf("at %s: %s met nothing: %s", durationText(d.Since.Round(10*time.Millisecond)), d.Text, d.Idle))
-		}
-	}
-	return began, idle
 }
 
 // marks returns the times at which faults begin and end, with the faults active from then.

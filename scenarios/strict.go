@@ -19,10 +19,15 @@ func (s *Scenario) isStorm() bool {
 }
 
 // Strict returns an error if the scenario file has warnings, or if a fault had no effect. A storm may
-// have one such action in 50.
+// have one such action in 50, and may skip half of its actions.
 func (r *Report) Strict() error {
 	if len(r.Warnings) > 0 {
 		return strictWarnings(r.Warnings)
+	}
+	if len(r.Skipped) > 0 {
+		if err := strictSkipped(r.storm, len(r.Skipped), r.Actions, r.Skipped[0]); err != nil {
+			return err
+		}
 	}
 	if len(r.Idle) == 0 {
 		return nil
@@ -35,6 +40,9 @@ func (s *Summary) Strict() error {
 	if len(s.Warnings) > 0 {
 		return strictWarnings(s.Warnings)
 	}
+	if err := strictSkipped(s.storm, s.Skipped, s.Actions, s.OneSkipped); err != nil {
+		return err
+	}
 	return strict(s.storm, s.Idle, s.Actions, s.OneIdle)
 }
 
@@ -45,4 +53,12 @@ func strict(storm bool, idle, actions int, example string) error {
 		return nil
 	}
 	return fmt.Errorf("--strict: %d of %s had no effect, such as %s", idle, record.Count(actions, "fault"), example)
+}
+
+// strictSkipped allows a storm to skip actions, since one of its faults often takes away the target of the next.
+func strictSkipped(storm bool, skipped, began int, example string) error {
+	if storm && skipped <= began {
+		return nil
+	}
+	return strict(false, skipped, skipped+began, example)
 }

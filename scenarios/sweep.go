@@ -61,7 +61,8 @@ type Seed struct {
 	Events  uint64 `json:"events"`
 
 	Actions int      `json:"fault_actions,omitempty"`
-	Idle    []string `json:"idle_faults,omitempty"` // as in the report
+	Idle    []string `json:"idle_faults,omitempty"`    // as in the report
+	Skipped []string `json:"skipped_faults,omitempty"` // as in the report
 	Served  []Served `json:"served,omitempty"`
 
 	Untested       []string   `json:"untested,omitempty"`
@@ -96,11 +97,15 @@ type Summary struct {
 	UntestedChecks map[string]int `json:"untested_checks,omitempty"` // number of tested seeds that gave a check no chance
 	Covers         []Coverage     `json:"covers,omitempty"`          // in a proof
 
-	Actions int    `json:"fault_actions,omitempty"`
-	Idle    int    `json:"idle_actions,omitempty"` // those without any effect
-	OneIdle string `json:"idle_example,omitempty"` // of the lowest seed that has one
-	storm   bool
-	oneSeed uint64 // of OneIdle
+	Actions    int    `json:"fault_actions,omitempty"`
+	Idle       int    `json:"idle_actions,omitempty"` // those without any effect
+	OneIdle    string `json:"idle_example,omitempty"` // of the lowest seed that has one
+	storm      bool
+	Skipped    int    `json:"skipped_actions,omitempty"` // actions that did not begin
+	OneSkipped string `json:"skipped_example,omitempty"` // of the lowest seed that has one
+
+	oneSeed     uint64 // of OneIdle
+	skippedSeed uint64 // of OneSkipped
 }
 
 const (
@@ -297,7 +302,7 @@ func (s Sweep) once(seed uint64, stop func() bool) (Seed, *Report) {
 	if report == nil {
 		return Seed{}, nil
 	}
-	r := Seed{Seed: seed, Outcome: report.Status, Failed: !report.AsExpected(), Events: report.Events, Actions: report.Actions, Idle: report.Idle, Served: report.Served, Untested: report.Untested}
+	r := Seed{Seed: seed, Outcome: report.Status, Failed: !report.AsExpected(), Events: report.Events, Actions: report.Actions, Idle: report.Idle, Skipped: report.Skipped, Served: report.Served, Untested: report.Untested}
 	if r.Failed {
 		r.Reason, r.Command, r.Kind = report.Reason, report.Command, report.kind()
 	}
@@ -382,6 +387,7 @@ func (s *Summary) add(r Seed) {
 	s.Events += r.Events
 	s.Outcomes[r.Outcome]++
 	s.Actions += r.Actions
+	s.addSkipped(r)
 	if s.Idle += len(r.Idle); len(r.Idle) > 0 && (s.OneIdle == "" || r.Seed < s.oneSeed) {
 		s.OneIdle, s.oneSeed = fmt.Sprintf("seed %d, %s", r.Seed, r.Idle[0]), r.Seed
 	}

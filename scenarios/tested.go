@@ -31,7 +31,7 @@ func (s Sweep) weigh(r *Seed, report *Report) {
 	if why != "" {
 		r.Outcome, r.Failed, r.Reason, r.Command, r.Kind = NotTested, false, why, report.Command, ""
 		if s.Proof { // another run takes its place
-			r.Actions, r.Idle, r.Untested = 0, nil, nil
+			r.Actions, r.Idle, r.Skipped, r.Untested = 0, nil, nil, nil
 		}
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -28,7 +29,7 @@ func (r *Report) WriteText(out io.Writer) error {
 	r.writeMeasures(&b)
 	r.writeChecks(&b)
 	r.writeEnd(&b)
-	_, err := io.WriteString(out, b.String())
+	_, err := io.WriteString(out, escape.Text(b.String()))
 	return err
 }
 
@@ -62,6 +63,9 @@ func (r *Report) writeHead(b *strings.Builder) {
 		fmt.Fprintf(b, "knobs     %s (others: default)\n", strings.Join(changed, " "))
 	}
 	fmt.Fprintf(b, "workload  %s\n", r.Workload)
+	if len(r.Hits) > 0 {
+		fmt.Fprintf(b, "faults    %s\n", r.hitsText())
+	}
 	for _, w := range r.Warnings {
 		fmt.Fprintf(b, "warning   %s\n", w)
 	}

@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-var strict = flag.Bool("sim.strict", false, "also fail if a log has only reads, or only writes")
+var strict = flag.Bool("sim.strict", false, "also fail if a log has only reads or only writes, or if most storms have no effect")
 
 // evidence is what the checks of some seeds have tested.
 type evidence struct {
@@ -19,12 +21,20 @@ type evidence struct {
 	untested uint64         // number of seeds in which no check had a chance to fail
 	vain     uint64         // those of them in which the clients tried to give it one
 	first    *T             // the lowest untested seed
+
+	hit    faults.Hit // by the storms, without the lists of actions
+	missed uint64     // number of seeds whose storms had no effect
 }
 
 // weigh counts the chances of all checks of a seed, and notes why there was none.
 func (t *T) weigh() {
 	t.chances = map[string]int{}
 	for _, w := range t.worlds {
+		if w.plan != nil {
+			for _, h := range w.plan.Hits() {
+				t.hit.Add(h)
+			}
+		}
 		for check, n := range w.Chances() { // order-free: sums
 			t.chances[check] += n
 		}
@@ -88,6 +98,10 @@ func (e *evidence) add(t *T) {
 	for check, n := range t.chances { // order-free: sums
 		e.chances[check] += n
 	}
+	e.hit.Add(faults.Hit{Actions: t.hit.Actions, Met: t.hit.Met})
+	if t.hit.Actions+len(t.hit.Skipped) > 0 && t.hit.Actions == len(t.hit.Idle) {
+		e.missed++
+	}
 	if t.untested == "" || t.Failed() {
 		return
 	}
@@ -106,11 +120,17 @@ func (e *evidence) verdict(seeds uint64) (text string, fails bool) {
 	for _, check := range slices.Sorted(maps.Keys(e.chances)) {
 		lines = append(lines, fmt.Sprintf("%s: %s to fail", check, record.Count(e.chances[check], "chance")))
 	}
+	if e.hit.Actions > 0 {
+		lines = append(lines, "faults: "+e.hit.String())
+	}
+	if e.missed > 0 {
+		lines = append(lines, fmt.Sprintf("not tested: no fault had an effect in %d of %d seeds", e.missed, seeds))
+	}
 	if t := e.first; t != nil {
 		lines = append(lines,
 			fmt.Sprintf("not tested: %d of %d seeds, such as seed %d: %s", e.untested, seeds, t.seed, t.untested),
 			"hint: let clients read what they have written, or count the chances of your own checks with World.Chance",
 			fmt.Sprintf("reproduce: %s -sim.seed=%d", t.test.command, t.seed))
 	}
-	return strings.Join(lines, "\n"), 2*e.vain > seeds
+	return escape.Text(strings.Join(lines, "\n")), 2*e.vain > seeds || *strict && 2*e.missed > seeds
 }

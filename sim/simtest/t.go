@@ -12,6 +12,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -30,6 +31,7 @@ type T struct {
 	storms     faults.Schedule     // of all storms
 	pending    faults.Schedule     // not installed yet
 	drive      *Attempt            // nil unless a tool drives the test
+	hit        faults.Hit          // by the storms, once the seed is judged
 	outage     bool                // clients need not be served
 
 	chances  map[string]int // of each check to fail
@@ -247,7 +249,7 @@ func (t *T) failure(story string) string {
 		fmt.Fprintf(&b, "faults:\n%s\n", strings.TrimSpace(t.storms.String()))
 	}
 	fmt.Fprintf(&b, "reproduce: %s", record.Stamped(t.command()))
-	return b.String()
+	return escape.Text(b.String())
 }
 
 // command repeats this seed.
