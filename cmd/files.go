@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry/spacetime"
 	"github.com/orrery-sim/orrery/web"
@@ -52,7 +52,7 @@ func (r *runFiles) write(s *scenarios.Scenario, o scenarios.Options, rep *scenar
 	var err error
 	if r.history != "" {
 		write := checker.WriteJSONL
-		if filepath.Ext(r.history) == ".edn" {
+		if textfile.Ext(r.history) == ".edn" {
 			write = checker.WriteEDN
 		}
 		err = writeFile(r.history, func(w io.Writer) error { return write(w, rep.History()) })

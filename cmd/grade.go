@@ -3,8 +3,6 @@
 package cmd
 
 import (
-	"os"
-
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/class"
@@ -13,13 +11,8 @@ import (
 
 // grade prints how many answers of each student are right, and the questions that most of them got wrong.
 func (p program) grade(c *cobra.Command, lessons []*scenarios.Scenario, path string, asJSON bool) error {
-	f, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
 	find := func(name string) (*scenarios.Scenario, error) { return p.lesson(lessons, name) }
-	list, err := class.ReadAnswers(find, path, f)
+	list, err := class.ReadAnswers(find, path)
 	if err != nil {
 		return err
 	}

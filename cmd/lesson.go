@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -95,7 +96,7 @@ func (p program) lesson(list []*scenarios.Scenario, name string) (*scenarios.Sce
 	switch {
 	case err == nil && s.Lesson == nil:
 		return nil, fmt.Errorf("%s has no lesson\nhint: orrery lesson lists all lessons", name)
-	case err == nil || strings.HasSuffix(name, ".yaml"):
+	case err == nil || textfile.IsYAML(name):
 		return s, err
 	}
 	return nil, fmt.Errorf("unknown lesson %q%s\nhint: orrery lesson lists all lessons", name, suggest.Hint(strings.ToLower(name), titles))

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 	"github.com/orrery-sim/orrery/scenarios/story"
@@ -48,7 +49,7 @@ The tests of a system run the files in its package first, so the failure becomes
 			if config.Runs < 1 {
 				return fmt.Errorf("--runs %d: expected 1 or more", config.Runs)
 			}
-			if ext := filepath.Ext(file); file != "" && ext != ".yaml" && ext != ".yml" {
+			if ext := textfile.Ext(file); file != "" && ext != ".yaml" && ext != ".yml" {
 				return fmt.Errorf("--output %s: expected a name that ends in .yaml", file)
 			}
 			if config.Check == "" {

@@ -180,7 +180,7 @@ type sink interface {
 // traceFile returns a sink that writes in the format of the file's name.
 func traceFile(path string, out io.Writer, run telemetry.Run) (sink, error) {
 	base := filepath.Base(path)
-	switch {
+	switch base := strings.ToLower(base); {
 	case strings.HasSuffix(base, ".jaeger.json"):
 		return jaeger.NewFile(out, run), nil
 	case strings.HasSuffix(base, ".zipkin.json"):

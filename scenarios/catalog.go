@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Catalog is a list of systems.
@@ -101,7 +102,7 @@ func (c Catalog) Import(paths ...string) ([]byte, error) {
 // Load returns the scenario with a name such as raft/calm, or the one in the YAML file at
 // a path. It imports files of other tools. The error for an unknown name suggests others.
 func (c Catalog) Load(name string) (*Scenario, error) {
-	content, unreadable := os.ReadFile(name)
+	content, unreadable := textfile.Read(name)
 	if _, err := os.Stat(name); err == nil && !isScenario(content) {
 		if text, err := c.Import(name); err != nil {
 			return nil, err
@@ -113,7 +114,7 @@ func (c Catalog) Load(name string) (*Scenario, error) {
 			return sc, err
 		}
 	}
-	if isFile(name) {
+	if textfile.IsYAML(name) {
 		if unreadable != nil {
 			return nil, unreadable
 		}
@@ -129,10 +130,6 @@ func (c Catalog) Load(name string) (*Scenario, error) {
 // isScenario reports whether a text has the field scenario, so that no other reader is asked.
 func isScenario(text []byte) bool {
 	return bytes.HasPrefix(text, []byte("scenario:")) || bytes.Contains(text, []byte("\nscenario:"))
-}
-
-func isFile(name string) bool {
-	return strings.HasSuffix(name, ".yaml") || strings.HasSuffix(name, ".yml")
 }
 
 // unknownScenario returns an error that suggests known names. The unknown name can be a system, a

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"errors"
 	"fmt"
-	"os"
 	"regexp"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/faults/chaosmesh"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // FaultFile is the content of a file with faults.
@@ -28,7 +28,7 @@ type FaultFile struct {
 // ReadFaults reads a file with one fault per line, or with Chaos Mesh documents. It ignores
 // empty lines and lines that begin with #. The error lists all wrong lines with their places.
 func ReadFaults(path string) (*FaultFile, error) {
-	text, err := os.ReadFile(path)
+	text, err := textfile.Read(path)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func readLines(path string, text []byte) (*FaultFile, error) {
 		file.Faults, file.Places = append(file.Faults, f), append(file.Places, fmt.Sprintf("%s:%d", path, number))
 	}
 	if err := errors.Join(errs...); err != nil {
-		return nil, err
+		return nil, textfile.Explain(err, path, text)
 	}
 	return file, nil
 }

@@ -1,21 +1,19 @@
 package scenarios
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -24,27 +22,30 @@ import (
 // Parse reads a scenario from YAML. find returns the system with a name, or nil, and the names
 // of all systems. The error lists all errors in the file with their places.
 func Parse(file string, text []byte, find func(name string) (*System, []string)) (*Scenario, error) {
-	if err := checkUTF8(file, text); err != nil {
+	text, err := textfile.Decode(file, text)
+	if err != nil {
 		return nil, err
 	}
+	s, err := parseText(file, text, find)
+	return s, textfile.Explain(err, file, text)
+}
+
+func parseText(file string, text []byte, find func(name string) (*System, []string)) (*Scenario, error) {
 	r := &reader{file: file, find: find, places: map[string]*yaml.Node{}, bad: map[string]bool{}}
-	var document, more yaml.Node
-	d := yaml.NewDecoder(bytes.NewReader(text))
-	if err := d.Decode(&document); err == io.EOF || err == nil && len(document.Content) == 0 {
-		return nil, fmt.Errorf("%s:1:1: the file is empty, expected a scenario", file)
-	} else if err != nil {
-		return nil, syntaxError(file, err)
-	}
-	if err := r.checkFormat(document.Content[0]); err != nil {
+	documents, err := yamlfile.Documents(file, text)
+	if err != nil {
 		return nil, err
 	}
-	s := r.scenario(document.Content[0])
-	if err := d.Decode(&more); err == nil {
-		r.fail(&more, "a second document, expected one scenario per file")
-	} else if err != io.EOF {
-		r.errs = append(r.errs, placed{math.MaxInt, 0, syntaxError(file, err)})
+	if len(documents) == 0 {
+		return nil, fmt.Errorf("%s:1:1: the file is empty, expected a scenario", file)
 	}
-	r.fixWorld(s)
+	if err := r.checkFormat(documents[0]); err != nil {
+		return nil, err
+	}
+	s := r.scenario(documents[0])
+	if len(documents) > 1 {
+		r.fail(documents[1], "a second document, expected one scenario per file")
+	}
 	r.check(s)
 	s.Places = r.places
 	if v := r.places["lesson"]; v != nil && len(r.errs) == 0 { // only a valid scenario knows its numbers
@@ -104,39 +105,6 @@ func hasAny(problems []problem, fields ...string) bool {
 		field, _, _ := strings.Cut(p.field, ".")
 		return slices.Contains(fields, field)
 	})
-}
-
-// checkUTF8 names the place of the first byte that is not UTF-8, which the YAML parser does
-// not. It leaves UTF-16 to that parser, which recognizes it by its first bytes.
-func checkUTF8(file string, text []byte) error {
-	if bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff")) {
-		return nil
-	}
-	line, column := 1, 1
-	for at := 0; at < len(text); {
-		r, size := utf8.DecodeRune(text[at:])
-		switch {
-		case r == utf8.RuneError && size == 1:
-			return fmt.Errorf("%s:%d:%d: byte %#x is not UTF-8: save the file in that encoding", file, line, column, text[at])
-		case r == '\n':
-			line, column = line+1, 1
-		default:
-			column++
-		}
-		at += size
-	}
-	return nil
-}
-
-// syntaxError converts errors of the YAML parser, such as "yaml: line 3: ...".
-func syntaxError(file string, err error) error {
-	text := strings.TrimPrefix(err.Error(), "yaml: ")
-	if rest, ok := strings.CutPrefix(text, "line "); ok {
-		if line, what, ok := strings.Cut(rest, ": "); ok {
-			return fmt.Errorf("%s:%s:1: %s", file, line, what)
-		}
-	}
-	return fmt.Errorf("%s:1:1: %s", file, text)
 }
 
 // placed is an error with its place in the file.
@@ -211,10 +179,8 @@ func kindName(n *yaml.Node) string {
 		return "a mapping"
 	case yaml.SequenceNode:
 		return "a list"
-	case yaml.ScalarNode:
-		return fmt.Sprintf("%q", n.Value)
 	}
-	return "an alias"
+	return fmt.Sprintf("%q", n.Value)
 }
 
 // scenario reads all fields.

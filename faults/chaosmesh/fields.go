@@ -34,7 +34,7 @@ func (r *reader) mapping(n *yaml.Node, name string, known fields) {
 	}
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		key, value := n.Content[i], resolved(n.Content[i+1])
+		key, value := n.Content[i], n.Content[i+1]
 		read, ok := known[key.Value]
 		switch {
 		case !ok:
@@ -48,14 +48,6 @@ func (r *reader) mapping(n *yaml.Node, name string, known fields) {
 		}
 		seen[key.Value] = true
 	}
-}
-
-// resolved returns what an alias such as *selector refers to.
-func resolved(n *yaml.Node) *yaml.Node {
-	if n.Kind == yaml.AliasNode {
-		return n.Alias
-	}
-	return n
 }
 
 // nearest is the end of an error about an unknown word.
@@ -95,10 +87,8 @@ func kindName(n *yaml.Node) string {
 		return "a mapping"
 	case yaml.SequenceNode:
 		return "a list"
-	case yaml.ScalarNode:
-		return fmt.Sprintf("%q", n.Value)
 	}
-	return "an alias"
+	return fmt.Sprintf("%q", n.Value)
 }
 
 func (r *reader) scalar(v *yaml.Node, expected string) (string, bool) {
@@ -127,7 +117,6 @@ func (r *reader) list(v *yaml.Node) []*yaml.Node {
 	}
 	var list []*yaml.Node
 	for _, item := range v.Content {
-		item = resolved(item)
 		if _, ok := r.scalar(item, "a text"); ok {
 			list = append(list, item)
 		}

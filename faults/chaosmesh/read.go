@@ -1,11 +1,9 @@
 package chaosmesh
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +12,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
 // Begin is when documents are applied that have no annotation orrery/at.
@@ -38,28 +38,27 @@ type Note struct {
 // String renders "chaos.yaml:12:5: namespaces: ...".
 func (n Note) String() string { return fmt.Sprintf("%s:%d:%d: %s", n.File, n.Line, n.Column, n.Text) }
 
-var hasVersion = regexp.MustCompile(`(?m)^[\s{]*["']?apiVersion["']?\s*:`)
+var hasVersion = regexp.MustCompile(`(?m)^\s*(\{.*)?["']?apiVersion["']?\s*:`)
 
 // Is reports whether a text looks like Kubernetes documents, and not like lines of faults.
-func Is(text []byte) bool { return hasVersion.Match(text) }
+func Is(text []byte) bool {
+	text, err := textfile.Decode("", text)
+	return err == nil && hasVersion.Match(text)
+}
 
 // Read reads all documents of a file. The error lists every mistake with its file, line and column.
 func Read(file string, text []byte) (*Documents, error) {
+	text, err := textfile.Decode(file, text)
+	if err != nil {
+		return nil, err
+	}
+	objects, err := yamlfile.Objects(file, text)
+	if err != nil {
+		return nil, textfile.Explain(err, file, text)
+	}
 	r := &reader{file: file, noted: map[string]bool{}}
-	d := yaml.NewDecoder(bytes.NewReader(text))
-	for {
-		var document yaml.Node
-		err := d.Decode(&document)
-		if err == io.EOF {
-			break
-		}
-		if err != nil {
-			r.errs = append(r.errs, syntaxError(file, err))
-			break
-		}
-		if len(document.Content) > 0 && document.Content[0].Tag != "!!null" {
-			r.document(document.Content[0])
-		}
+	for _, n := range objects {
+		r.document(n)
 	}
 	if r.experiments == 0 && len(r.errs) == 0 {
 		return nil, fmt.Errorf("%s:1:1: the file has no experiment", file)
@@ -70,7 +69,7 @@ func Read(file string, text []byte) (*Documents, error) {
 		for _, e := range r.errs {
 			errs = append(errs, e.err)
 		}
-		return nil, errors.Join(errs...)
+		return nil, textfile.Explain(errors.Join(errs...), file, text)
 	}
 	slices.SortStableFunc(r.notes, func(a, b Note) int { return compare(a.Line, b.Line, a.Column, b.Column) })
 	if !r.timed {
@@ -115,15 +114,6 @@ func compare(line, line2, column, column2 int) int {
 type placedError struct {
 	line, column int
 	err          error
-}
-
-// syntaxError places an error of the YAML library, such as "yaml: line 3: ...".
-func syntaxError(file string, err error) placedError {
-	text, line := strings.TrimPrefix(err.Error(), "yaml: "), 1
-	if n, _ := fmt.Sscanf(text, "line %d:", &line); n == 1 {
-		_, text, _ = strings.Cut(text, ": ")
-	}
-	return placedError{line, 1, fmt.Errorf("%s:%d:1: %s", file, line, text)}
 }
 
 // reader collects the faults, notes and errors of a file.

@@ -183,7 +183,7 @@ func (s *sets) pairs(n *yaml.Node, use func(key *yaml.Node, value string)) {
 		return
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		if v, ok := s.r.scalar(resolved(n.Content[i+1]), "the value of a label"); ok {
+		if v, ok := s.r.scalar(n.Content[i+1], "the value of a label"); ok {
 			use(n.Content[i], v)
 		}
 	}
@@ -214,7 +214,7 @@ func (s *sets) expressions(n *yaml.Node) {
 		return
 	}
 	for _, item := range n.Content {
-		s.expression(resolved(item))
+		s.expression(item)
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"image/color"
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 	"gonum.org/v1/plot/vg/vgsvg"
 
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 )
 
@@ -32,7 +32,7 @@ const (
 
 // CheckName returns an error if the file of a chart has an unknown format.
 func CheckName(path string) error {
-	if ext := filepath.Ext(path); ext != ".svg" && ext != ".png" {
+	if ext := textfile.Ext(path); ext != ".svg" && ext != ".png" {
 		return fmt.Errorf("--plot %s: expected a name that ends in .svg or .png", path)
 	}
 	return nil
@@ -51,7 +51,7 @@ func Write(w io.Writer, path string, t *compare.Table) error {
 		vg.CanvasSizer
 		io.WriterTo
 	}
-	if filepath.Ext(path) == ".svg" {
+	if textfile.Ext(path) == ".svg" {
 		canvas = vgsvg.New(width, height)
 	} else {
 		const dotsPerInch = 192

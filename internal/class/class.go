@@ -2,8 +2,6 @@
 package class
 
 import (
-	"bytes"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +12,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -32,33 +31,34 @@ type Graded struct {
 type Lessons func(name string) (*scenarios.Scenario, error)
 
 // formatLine is a comment, because people collect the answers line by line.
-var formatLine = regexp.MustCompile(`(?m)^# format: (\d+)\s*$`)
+var formatLine = regexp.MustCompile(`(?m)^# format: (\d+)[\s,;]*$`)
 
 // ReadAnswers reads lines such as "Ada,stale read,3,1". If a student took a lesson twice, the last line counts.
-func ReadAnswers(lessons Lessons, path string, in io.Reader) ([]*Graded, error) {
-	text, err := io.ReadAll(in)
-	if found := formatLine.FindSubmatch(text); err == nil && found != nil {
+func ReadAnswers(lessons Lessons, path string) ([]*Graded, error) {
+	text, err := textfile.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	if found := formatLine.FindSubmatch(text); found != nil {
 		number, _ := strconv.Atoi(string(found[1])) // too many digits give the largest number
 		err = format.Answers.Check(number)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	r := csv.NewReader(bytes.NewReader(text))
-	r.FieldsPerRecord, r.TrimLeadingSpace, r.Comment = -1, true, '#'
+	rows, err := textfile.Rows(path, text)
+	if err != nil {
+		return nil, err
+	}
+	if len(rows) > 1 && isHeader(lessons, rows[0].Cells) {
+		rows = rows[1:]
+	}
 	var list []*Graded
 	var errs []error
-	for {
-		line, err := r.Read()
-		if err == io.EOF {
-			break
-		} else if err != nil {
-			return nil, fmt.Errorf("%s: %w", path, err)
-		}
-		row, _ := r.FieldPos(0)
-		g, err := readAnswer(lessons, line)
+	for _, row := range rows {
+		g, err := readAnswer(lessons, row.Cells)
 		if err != nil {
-			errs = append(errs, fmt.Errorf("%s:%d: %w", path, row, err))
+			errs = append(errs, fmt.Errorf("%s:%d: %w", path, row.Line, err))
 			continue
 		}
 		list = slices.DeleteFunc(list, func(o *Graded) bool { return o.Student == g.Student && o.lesson.Title == g.lesson.Title })
@@ -68,6 +68,16 @@ func ReadAnswers(lessons Lessons, path string, in io.Reader) ([]*Graded, error) 
 		errs = append(errs, fmt.Errorf("%s has no answers, expected lines such as Ada,stale read,3,1", path))
 	}
 	return list, errors.Join(errs...)
+}
+
+// isHeader reports whether a row names the columns: it has neither a lesson nor an answer.
+func isHeader(lessons Lessons, cells []string) bool {
+	if len(cells) < 3 {
+		return false
+	}
+	_, noLesson := lessons(cells[1])
+	_, noAnswer := strconv.Atoi(cells[2])
+	return noLesson != nil && noAnswer != nil
 }
 
 func readAnswer(lessons Lessons, line []string) (*Graded, error) {
@@ -85,7 +95,7 @@ func readAnswer(lessons Lessons, line []string) (*Graded, error) {
 	}
 	for i, step := range s.Lesson.Steps {
 		text := line[i+2]
-		n, err := strconv.Atoi(strings.TrimSpace(text))
+		n, err := strconv.Atoi(text)
 		if err != nil || n < 1 || n > len(step.Choices) {
 			return nil, fmt.Errorf("answer %q, expected a number from 1 to %d", text, len(step.Choices))
 		}

@@ -1,7 +1,7 @@
 // Package escape makes users' text safe to print. A control character in a name, a value or the output of a
 // program could move the cursor, hide a verdict or set the title of the terminal.
 //
-// Such characters become \u001b, which also means the same inside a string of JSON, YAML, EDN or Go.
+// Such characters become \u001b, which also means the same inside a string of JSON.
 package escape
 
 import (
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 )
 
@@ -19,9 +20,10 @@ func Line(s string) string { return except(s, "") }
 // Text is like [Line], but keeps line breaks and tabs.
 func Text(s string) string { return except(s, "\n\t") }
 
-// isControl includes the characters that override the direction of the text behind them.
+// isControl includes invisible characters, such as those that turn the direction of the text. The two joiners are
+// part of words and emoji.
 func isControl(r rune) bool {
-	return unicode.IsControl(r) || '\u202a' <= r && r <= '\u202e' || '\u2066' <= r && r <= '\u2069'
+	return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\u200c' && r != '\u200d'
 }
 
 func except(s, kept string) string {
@@ -34,7 +36,10 @@ func except(s, kept string) string {
 			fmt.Fprintf(&b, `%s\x%02x`, s[copied:i], s[i])
 			copied = i + 1
 		case isControl(r) && !strings.ContainsRune(kept, r):
-			fmt.Fprintf(&b, `%s\u%04x`, s[copied:i], r)
+			b.WriteString(s[copied:i])
+			for _, unit := range utf16.AppendRune(nil, r) {
+				fmt.Fprintf(&b, `\u%04x`, unit)
+			}
 			copied = i + utf8.RuneLen(r)
 		}
 	}

@@ -1,11 +1,9 @@
 package importer
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"regexp"
 	"slices"
@@ -13,6 +11,9 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
 // object is what matters here of any object of Kubernetes.
@@ -24,8 +25,7 @@ type object struct {
 		Labels      map[string]string
 		Annotations map[string]string
 	}
-	Items []yaml.Node // of a list
-	Spec  struct {
+	Spec struct {
 		Replicas *int
 		Selector yaml.Node
 		Type     string
@@ -97,14 +97,12 @@ type container struct {
 
 // documents reads the YAML or JSON documents of a file.
 func (d *draft) documents(path string, text []byte) error {
-	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
-		var n yaml.Node
-		if err := decoder.Decode(&n); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return explain(err)
-		}
-		if err := d.document(path, n.Content[0]); err != nil {
+	objects, err := yamlfile.Objects(path, text)
+	if err != nil {
+		return err
+	}
+	for _, n := range objects {
+		if err := d.document(path, n); err != nil {
 			return explain(err)
 		}
 	}
@@ -115,6 +113,9 @@ var yamlError = regexp.MustCompile("line (\\d+): (?:cannot unmarshal !!\\w+ (`.*
 
 // explain turns an error of the YAML library into one that begins with its line.
 func explain(err error) error {
+	if placed := new(textfile.Error); errors.As(err, &placed) {
+		return err
+	}
 	m := yamlError.FindStringSubmatch(err.Error())
 	if m == nil {
 		return fmt.Errorf(": %w", err)
@@ -147,7 +148,7 @@ func (d *draft) document(path string, n *yaml.Node) error {
 		if err := n.Decode(&o); err != nil {
 			return err
 		}
-		return d.object(path, &o, n)
+		return d.object(&o, n)
 	case keys["services"] && !keys["users"] && !keys["scenario"] || isOldCompose(n):
 		return d.compose(path, n)
 	case keys["static_resources"] || keys["listeners"] || keys["clusters"] || keys["resources"]:
@@ -159,16 +160,10 @@ func (d *draft) document(path string, n *yaml.Node) error {
 }
 
 // object reads an object of Kubernetes.
-func (d *draft) object(path string, o *object, n *yaml.Node) error {
+func (d *draft) object(o *object, n *yaml.Node) error {
 	o.Metadata.Name = printable(o.Metadata.Name)
 	name := serviceName(o.Metadata.Name)
 	switch o.Kind {
-	case "List":
-		for i := range o.Items {
-			if err := d.document(path, &o.Items[i]); err != nil {
-				return err
-			}
-		}
 	case "Deployment", "StatefulSet", "ReplicaSet", "ReplicationController", "DaemonSet", "Pod":
 		d.workload(name, o, n)
 	case "Service":
@@ -235,9 +230,9 @@ func (d *draft) workload(name string, o *object, n *yaml.Node) {
 		d.leave(n.Line, "%s: telemetry", name)
 		return
 	}
-	pod := field(field(field(n, "spec"), "template"), "spec")
+	pod := yamlfile.Field(yamlfile.Field(yamlfile.Field(n, "spec"), "template"), "spec")
 	d.omitKeys(pod, "initContainers", "affinity", "nodeSelector", "tolerations", "topologySpreadConstraints", "priorityClassName", "terminationGracePeriodSeconds")
-	if list := field(pod, "containers"); list != nil && len(list.Content) > 0 {
+	if list := yamlfile.Field(pod, "containers"); list != nil && len(list.Content) > 0 {
 		d.omitKeys(list.Content[0], "livenessProbe", "startupProbe", "lifecycle")
 		for _, c := range list.Content[1:] {
 			d.omit(c.Line, "a second container in a pod")

@@ -1,12 +1,15 @@
 package importer
 
 import (
-	"os"
+	"errors"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // composed is what matters here of a service of Compose.
@@ -31,7 +34,10 @@ type composed struct {
 
 // compose reads a Compose file, with the variables in the file .env beside it, or in one that has its name.
 func (d *draft) compose(path string, n *yaml.Node) error {
-	variables := environment(path)
+	variables, err := environment(path)
+	if err != nil {
+		return err
+	}
 	expandAll(n, variables)
 	file := struct{ Services yaml.Node }{*n} // the oldest version has no field for them
 	if !isOldCompose(n) {
@@ -102,11 +108,14 @@ func pairsOf(n *yaml.Node) (list []setting) {
 }
 
 // environment returns the variables for a Compose file.
-func environment(path string) map[string]string {
+func environment(path string) (map[string]string, error) {
 	variables := map[string]string{}
 	dir := path[:strings.LastIndex(path, "/")+1]
-	for _, name := range []string{dir + ".env", strings.TrimSuffix(strings.TrimSuffix(path, ".yml"), ".yaml") + ".env"} {
-		text, err := os.ReadFile(name)
+	for _, name := range []string{dir + ".env", strings.TrimSuffix(path, filepath.Ext(path)) + ".env"} {
+		text, err := textfile.Read(name)
+		if placed := new(textfile.Error); errors.As(err, &placed) {
+			return nil, err
+		}
 		if err != nil {
 			continue // there is none
 		}
@@ -116,7 +125,7 @@ func environment(path string) map[string]string {
 			}
 		}
 	}
-	return variables
+	return variables, nil
 }
 
 // isOldCompose reports whether all fields of a file are services, as in the first version of Compose.

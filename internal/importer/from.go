@@ -8,6 +8,7 @@ package importer
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -23,6 +24,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
 // Files returns a scenario file for the application that some files describe. A path can be a folder. The
@@ -33,16 +36,20 @@ func Files(paths ...string) ([]byte, error) {
 		list := []string{path}
 		if info, err := os.Stat(path); err == nil && info.IsDir() {
 			list = nil
-			for _, ending := range []string{"yaml", "yml", "json", "conf"} {
-				found, err := filepath.Glob(filepath.Join(path, "*."+ending))
-				if err != nil {
-					return nil, err
+			entries, err := os.ReadDir(path)
+			if err != nil {
+				return nil, err
+			}
+			for _, ending := range []string{".yaml", ".yml", ".json", ".conf"} {
+				for _, e := range entries {
+					if textfile.Ext(e.Name()) == ending {
+						list = append(list, filepath.Join(path, e.Name()))
+					}
 				}
-				list = append(list, found...)
 			}
 		}
 		for _, name := range list {
-			text, err := os.ReadFile(name)
+			text, err := textfile.Read(name)
 			if err == nil {
 				err = d.read(name, text)
 			}
@@ -186,20 +193,10 @@ func (d *draft) omit(line int, what string) {
 // omitKeys reports those of some fields that a mapping has.
 func (d *draft) omitKeys(n *yaml.Node, keys ...string) {
 	for _, key := range keys {
-		if value := field(n, key); value != nil {
+		if value := yamlfile.Field(n, key); value != nil {
 			d.omit(value.Line, key)
 		}
 	}
-}
-
-// field returns the value of a field of a mapping, or nil.
-func field(n *yaml.Node, key string) *yaml.Node {
-	for i := 0; n != nil && n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
-		if n.Content[i].Value == key {
-			return n.Content[i+1]
-		}
-	}
-	return nil
 }
 
 // printable replaces what could end a line or a comment of the draft.
@@ -244,7 +241,7 @@ func (d *draft) add(u *unit) *unit {
 func (d *draft) read(path string, text []byte) error {
 	d.file = printable(filepath.Base(path))
 	before, err := len(d.units)+len(d.later), error(nil)
-	if strings.EqualFold(filepath.Ext(path), ".conf") {
+	if textfile.Ext(path) == ".conf" {
 		err = d.nginx(text)
 	} else {
 		err = d.documents(path, text)
@@ -252,10 +249,10 @@ func (d *draft) read(path string, text []byte) error {
 	if len(d.units)+len(d.later) > before {
 		d.sources = append(d.sources, d.file)
 	}
-	if err != nil {
-		return fmt.Errorf("%s%w", path, err)
+	if placed := new(textfile.Error); err != nil && !errors.As(err, &placed) {
+		err = fmt.Errorf("%s%w", path, err)
 	}
-	return nil
+	return textfile.Explain(err, path, text)
 }
 
 var telemetry = regexp.MustCompile(`otel|collector|jaeger|prometheus|grafana|zipkin|statsd|opensearch`)

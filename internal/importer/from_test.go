@@ -60,8 +60,8 @@ func TestBadFiles(t *testing.T) {
 		"c.conf": {"events {}", ": there is no server and no upstream"},
 		"d.yaml": {"apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: many}", ":3: many, expected a number"},
 		"e.yaml": {"apiVersion: v1\nkind: ConfigMap", ""},
-		"f.yaml": {"a: [", ":1: did not find expected node content"},
-		"g.yaml": {"apiVersion: v1\nkind: Pod\n---\nkind:\n\t- a", ":5: found character that cannot start any token"},
+		"f.yaml": {"a: [", ":1:1: did not find expected node content"},
+		"g.yaml": {"apiVersion: v1\nkind: Pod\n---\nkind:\n\t- a", ":5:1: a tab in the indentation, expected spaces"},
 		"i.yaml": {"dynamic_resources: {}", "!no service is left: i.yaml:1: dynamic_resources"},
 		"h.yaml": {"services: {a: {image: [b]}}", ":1: this value, expected a text"},
 	} {

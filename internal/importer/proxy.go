@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // directive is one of nginx: its words, and what is in its braces.
@@ -51,6 +53,10 @@ func parseNginx(text string) ([]directive, error) {
 			case t == "\n":
 				line++
 			case t[0] == '#':
+			case depth > textfile.MaxDepth:
+				return nil, fmt.Errorf(":%d: nested deeper than the limit of %d levels", line, textfile.MaxDepth)
+			case t[0] != '"' && t[0] != '\'' && textfile.FirstInvisible(t) != "":
+				return nil, fmt.Errorf(":%d: %q has %s", line, t, textfile.FirstInvisible(t))
 			case t == "}":
 				if depth == 0 || d.words != nil {
 					return nil, fmt.Errorf(":%d: unexpected }", line)

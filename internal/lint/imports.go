@@ -18,6 +18,9 @@ var importRules = []rule{
 const core = "sim sim/record checker/... faults/... scenarios/... internal/former internal/locate internal/suggest " +
 	"internal/budget internal/crash internal/format internal/identity"
 
+// usersText are the packages that read and print users' text. Every package except the kernel may import them.
+const usersText = "internal/textfile/... internal/escape"
+
 // layers lists the packages of the project that each package may import. The first row that matches
 // a package applies, and every package needs one. Tests may import anything, except that tests of
 // the checker must not import the simulator.
@@ -43,6 +46,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/crash internal/format", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
 	{"docs/...", "", "these are programs that know nothing of the simulation"},
+	{usersText, "", "all layers use them"},
 	{"internal/lint", "internal/vet", "the house rules must not depend on the code that they check"},
 	{"internal/vet internal/golden internal/suggest internal/steady", "", "these packages must not depend on the code that they check"},
 	{"internal/...", core + " sim/simtest nodes/... telemetry/... tui/... internal/...", "test helpers must not import the command line"},
@@ -59,7 +63,7 @@ func checkLayers(r *repo, report reporter) {
 			if !ours || row < 0 {
 				continue
 			}
-			bad := !in(pkg, layers[row].may)
+			bad := !in(pkg, layers[row].may) && (f.dir == "sim" || !in(pkg, usersText))
 			if f.test {
 				bad = in(f.dir, "checker/...") && in(pkg, "sim/...")
 			}
@@ -88,6 +92,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"internal/chart", "gonum.org/v1/plot", "it draws charts"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
 	{"internal/locate", "go.yaml.in/yaml/v3", "it changes the path of a program in a scenario file"},
+	{"internal/textfile/yamlfile", "go.yaml.in/yaml/v3", "it parses YAML for all readers"},
 	{"internal/vet", "golang.org/x/tools", "orrery vet runs as a tool of go vet"},
 	{"internal/sweep", "github.com/nats-io", "machines share the seeds of a sweep through NATS"},
 	{"internal/steady", "pgregory.net/rapid", "it sets a flag of rapid"},

@@ -16,6 +16,9 @@ import (
 // MaxBytes is the size of the largest file that is read as a whole.
 const MaxBytes = 16 << 20
 
+// MaxDepth is how deeply the values or blocks of a file may be nested.
+const MaxDepth = 100
+
 // Error is a problem at a place of a file. Lines and columns begin at 1.
 type Error struct {
 	File         string

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // oldestGo is the oldest release of Go whose standard library is known to work.
@@ -60,7 +62,7 @@ func Build(dir, pkg string) (*Program, error) {
 	if dir = filepath.Join(dir, pkg); filepath.IsAbs(pkg) { // it may be in a module of its own
 		dir = pkg
 	}
-	if filepath.Ext(pkg) == ".wasm" {
+	if textfile.Ext(pkg) == ".wasm" {
 		wasm, err := os.ReadFile(dir)
 		if err != nil {
 			return nil, err

@@ -21,13 +21,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/escape"
 	_ "github.com/orrery-sim/orrery/internal/steady" // for property tests in the same package
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -46,7 +49,7 @@ func Check(t *testing.T, s *scenarios.System) {
 	report := func(t *testing.T, err error) {
 		t.Helper()
 		if err != nil {
-			t.Error(strings.ReplaceAll(err.Error(), "reproduce: orrery ", "reproduce: "+program(t)+" "))
+			t.Error(strings.ReplaceAll(escape.Text(err.Error()), "reproduce: orrery ", "reproduce: "+program(t)+" "))
 		}
 	}
 	for _, e := range Saved(scenarios.Catalog{s}, savedIn) {
@@ -121,13 +124,14 @@ func Exams(s *scenarios.System, seeds uint64) []Exam {
 // Saved returns a test for each saved failure in a folder. Each file *.yaml is a scenario of one of
 // the systems, and must end as expected. The folder need not exist.
 func Saved(systems scenarios.Catalog, folder string) []Exam {
-	files, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
+	files, err := filepath.Glob(filepath.Join(folder, "*"))
+	files = slices.DeleteFunc(files, func(name string) bool { return !textfile.IsYAML(name) })
 	if err != nil {
 		return []Exam{{"fail", func() error { return err }}}
 	}
 	var list []Exam
 	for _, file := range files {
-		name := "fail/" + strings.TrimSuffix(filepath.Base(file), ".yaml")
+		name := "fail/" + strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
 		list = append(list, Exam{name, func() error { return saved(systems, file) }})
 	}
 	return list

@@ -25,6 +25,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )
@@ -208,6 +209,6 @@ func Holds(t *rapid.T, s *scenarios.Scenario, o scenarios.Options) {
 	defer run.Close()
 	if report := run.Execute(nil); !report.AsExpected() {
 		lines := "  " + strings.ReplaceAll(strings.TrimSpace(o.Faults.String()), "\n", "\n  ")
-		t.Fatalf("%s\nwith the faults\n%s\nreproduce: %s", report.Reason, lines, report.Command)
+		t.Fatalf("%s\nwith the faults\n%s\nreproduce: %s", escape.Text(report.Reason), lines, report.Command)
 	}
 }

@@ -1,7 +1,9 @@
 package simtest
 
 import (
+	"bytes"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -9,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -42,14 +45,14 @@ type Command func(w *sim.World, words []string) (string, error)
 func Story(t *testing.T, dir string, build func(w *sim.World), more map[string]Command) {
 	t.Helper()
 	datadriven.Walk(t, dir, func(t *testing.T, path string) {
-		if filepath.Ext(path) != ".txt" {
+		if textfile.Ext(path) != ".txt" {
 			return // testdata also holds saved failures and golden files
 		}
 		w := sim.New(sim.Config{Seed: 1, Checking: true})
 		defer w.Close()
 		runner := &storyRunner{w: w, more: more}
 		build(w)
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+		datadriven.RunTest(t, plainCopy(t, path), func(t *testing.T, d *datadriven.TestData) string {
 			text, err := runner.execute(d.Cmd, arguments(d))
 			if err != nil {
 				return fmt.Sprintf("error: %v", err)
@@ -57,6 +60,33 @@ func Story(t *testing.T, dir string, build func(w *sim.World), more map[string]C
 			return text
 		})
 	})
+}
+
+// plainCopy returns the path of a story in plain UTF-8 with \n, which datadriven needs. For a story in another form,
+// that is a temporary copy. If -rewrite changes the copy, it replaces the story.
+func plainCopy(t *testing.T, path string) string {
+	t.Helper()
+	text, err := textfile.Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if raw, err := os.ReadFile(path); err == nil && bytes.Equal(raw, text) {
+		return path
+	}
+	plain := filepath.Join(t.TempDir(), filepath.Base(path))
+	if err := os.WriteFile(plain, text, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		rewritten, err := os.ReadFile(plain)
+		if err == nil && !bytes.Equal(rewritten, text) {
+			err = os.WriteFile(path, rewritten, 0o666)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+	})
+	return plain
 }
 
 func arguments(d *datadriven.TestData) []string {

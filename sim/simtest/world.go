@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -29,7 +30,7 @@ type world struct {
 // Event implements [sim.Observer].
 func (w *world) Event(e *sim.Event) {
 	if *trace {
-		fmt.Fprintln(os.Stdout, record.Line(e))
+		fmt.Fprintln(os.Stdout, escape.Text(record.Line(e)))
 	}
 	if len(w.last) == lastEvents {
 		copy(w.last, w.last[1:])

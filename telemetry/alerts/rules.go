@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -19,6 +18,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/telemetry/metrics"
 )
 
@@ -105,9 +106,21 @@ func Load(pattern string) (*Rules, error) {
 
 // read adds the groups of a file.
 func (r *Rules) read(path string) error {
-	text, err := os.ReadFile(path)
+	text, err := textfile.Read(path)
 	if err != nil {
 		return err
+	}
+	return textfile.Explain(r.parse(path, yamlfile.FromJSON(text)), path, text)
+}
+
+// parse leaves the rules to the parser of Prometheus, once the text has passed the checks for all YAML files.
+func (r *Rules) parse(path string, text []byte) error {
+	documents, err := yamlfile.Documents(path, text)
+	if err != nil {
+		return err
+	}
+	if len(documents) > 1 {
+		return fmt.Errorf("%s:%d: a second document, which Prometheus would ignore: join their groups", path, documents[1].Line)
 	}
 	from := &file{path, strings.Split(string(text), "\n")}
 	groups, errs := rulefmt.Parse(text, false, model.UTF8Validation)

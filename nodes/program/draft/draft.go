@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // Scenario drafts the scenario file of a program: a folder with package main, or a WebAssembly file. The result is
@@ -19,7 +20,7 @@ func Scenario(paths ...string) ([]byte, error) {
 		return nil, nil
 	}
 	path := paths[0]
-	if filepath.Ext(path) == ".wasm" {
+	if textfile.Ext(path) == ".wasm" {
 		code, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
