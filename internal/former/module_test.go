@@ -11,11 +11,11 @@ import (
 	"github.com/orrery-sim/orrery/internal/effort"
 )
 
-// TestCodeOfUsers runs the Go code that 89b856e gave its users, unchanged, in another module: the example of
+// TestCodeOfUsers runs the Go code that 89b856e gave its users in another module: the example of
 // its chapter 10, the output of orrery new, and two tests that its player saved.
 func TestCodeOfUsers(t *testing.T) {
 	if !effort.All() {
-		t.Skip("it links three programs: only with ORRERY_TESTS=all")
+		t.Skip("it links several programs: only with ORRERY_TESTS=all")
 	}
 	const ours = "github.com/orrery-sim/orrery"
 	dir, root := t.TempDir(), must(filepath.Abs("../.."))
@@ -30,12 +30,22 @@ func TestCodeOfUsers(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	test := func(packages ...string) ([]byte, error) {
-		c := exec.Command("go", append([]string{"test", "-vet=off"}, packages...)...)
+	test := func(args ...string) ([]byte, error) {
+		c := exec.Command("go", append([]string{"test", "-vet=off"}, args...)...)
 		c.Dir, c.Env = dir, append(os.Environ(), "GOPROXY=off")
 		return c.CombinedOutput()
 	}
-	if out, err := test("./counter", "./mine"); err != nil {
+	if out, err := test("-skip=Example", "./counter", "./mine"); err != nil {
+		t.Errorf("%v:\n%s", err, out)
+	}
+
+	// Since 35ea562, a power loss resets the next call. The example needs the line that docs/upgrading.md gives.
+	example := filepath.Join(dir, "mine/mine_test.go")
+	mended := strings.Replace(string(must(os.ReadFile(example))), "server.Restart()", "server.Kill(); server.Restart()", 1)
+	if err := os.WriteFile(example, []byte(mended), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := test("-run=Example", "./mine"); err != nil {
 		t.Errorf("%v:\n%s", err, out)
 	}
 

@@ -40,6 +40,7 @@ type overrides struct {
 	program  func(*run, *sim.Proc) // replaces the server; it is a proxy, so it gets a request and its hedge
 	tune     func(*caller)         // changes each new caller of the service
 	monitors []string              // of a database
+	arrived  map[Cancel]bool       // whether each try in flight has reached the balancer
 }
 
 // migration builds the application for one run of a former system. Its services balancer and app are
@@ -70,7 +71,8 @@ func migrate(c *scenarios.Cluster, description string, old formerKnobs, balancer
 	for _, k := range m.knobs() {
 		m.values[k.Name] = k.Default
 	}
-	m.configure("balancer", overrides{nodes: []string{balancer}, program: bootBalancer, tune: m.tuneClient}, map[string]any{
+	proxy := overrides{nodes: []string{balancer}, program: bootBalancer, tune: m.tuneClient, arrived: map[Cancel]bool{}}
+	m.configure("balancer", proxy, map[string]any{
 		"timeout": old.Timeout, "tries": old.Retries + 1, "hedge": old.Hedge,
 		"budget": percentText(max(old.Budget, 1e-12)), // 0 would be no limit
 	})

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -40,6 +41,22 @@ type serverState struct {
 	Unhealthy   bool
 }
 
+// sendToBalancer sends a request of a client. The clients of the former systems kept no idle connections, so a
+// connection from before a crash of the balancer must not fail a request.
+func (c *caller) sendToBalancer(p *sim.Proc, to *endpoint, m Call, timeout time.Duration) (Answer, error) {
+	try, end := Cancel{m.ID, m.Try}, p.Elapsed()+timeout
+	c.former.arrived[try] = false
+	defer delete(c.former.arrived, try)
+	for {
+		before := p.World().Lookup(to.name).Usage(sim.FallibleCall)
+		answer, err := sim.Call[Answer](p, to.name, m, end-p.Elapsed())
+		injected := p.World().Lookup(to.name).Usage(sim.FallibleCall) != before
+		if !errors.Is(err, sim.ErrReset) || c.former.arrived[try] || injected || p.Elapsed() >= end {
+			return answer, err
+		}
+	}
+}
+
 func bootBalancer(r *run, p *sim.Proc) {
 	b := &balancer{
 		caller:   newCaller(p, r, r.services[formerServers]),
@@ -51,6 +68,10 @@ func bootBalancer(r *run, p *sim.Proc) {
 func (b *balancer) serve(p *sim.Proc, m sim.Message) (any, error) {
 	switch m := m.Body.(type) {
 	case Call:
+		arrived := b.services[formerBalancer].former.arrived
+		if _, awaited := arrived[Cancel{m.ID, m.Try}]; awaited {
+			arrived[Cancel{m.ID, m.Try}] = true
+		}
 		return b.forward(p, m)
 	case Cancel:
 		b.cancel(p, m)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/nodes/systest"
@@ -48,6 +49,17 @@ func TestFormerShrunkRunStillFails(t *testing.T) {
 		}
 	}
 	t.Error("the check does not catch the mutant")
+}
+
+func TestFormerClientsHaveNoStaleConnections(t *testing.T) {
+	o := scenarios.Options{Knobs: scenarios.Values{"retries": "0"}, Until: 4 * time.Second}
+	o.Faults = faults.Schedule{faults.MustParse("at 2s for 1ms: crash balancer")}
+	_, r := runFormer(t, "service/calm", o)
+	for _, op := range r.History().Ops {
+		if at := time.Duration(op.Call); at > 2010*time.Millisecond && at < 3*time.Second && op.Outcome != checker.OutcomeOK {
+			t.Fatalf("%s at %v: %v", op.Op, at, op.Outcome)
+		}
+	}
 }
 
 func TestFormerNamesOfNodes(t *testing.T) {

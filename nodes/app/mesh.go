@@ -128,6 +128,9 @@ func (s *server) knows(p *sim.Proc, from string) bool {
 
 // send sends a request, after a handshake if the service needs one.
 func (c *caller) send(p *sim.Proc, to *endpoint, m Call, timeout time.Duration) (Answer, error) {
+	if c.former.arrived != nil {
+		return c.sendToBalancer(p, to, m, timeout)
+	}
 	for c.TLS {
 		if !to.greeted {
 			theirs, err := sim.Call[Certificate](p, to.name, Hello{c.certificate(p)}, timeout)
