@@ -27,7 +27,7 @@ import (
 // Main runs the command line of this process with the given systems, and exits.
 func Main(systems scenarios.Catalog) {
 	vet.Serve()
-	debug.SetGCPercent(800) // the heap of a run is small: collecting it often takes a third of the time
+	heapOfManyRuns().apply()
 	os.Exit(program{systems: systems, name: invocation(), alone: true}.execute(interruptible(), os.Args[1:], os.Stdout, os.Stderr))
 }
 

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 	"strings"
 	"time"
 
@@ -31,6 +30,7 @@ type settings struct {
 	until  time.Duration
 	length time.Duration // of the run, 0 for that of the scenario
 
+	maxWaiting  int
 	experiments time.Duration // the length of those in the file
 }
 
@@ -57,11 +57,13 @@ func (s *settings) registerChanges(c *cobra.Command) {
 	f.StringVar(&s.mutant, "mutant", "", "`NAME` inject a bug that a check must catch (orrery explain mutants), or none to remove the one in a file")
 	f.StringArrayVar(&s.faults, "fault", nil, "`FAULT` add a fault such as \"at 5s for 3s: isolate leader\"; can be repeated")
 	f.StringVar(&s.file, "faults", "", "`FILE` add the faults in a file: one per line, or Chaos Mesh documents")
+	f.IntVar(&s.maxWaiting, "max-waiting", 0, "`N` stop a run in which more requests wait, to save memory (default 200000)")
 	f.StringArrayVar(&s.labels, "label", nil, "`LABEL` give a label to nodes, as in \"app=web: n1 n2\", so that faults can select them; can be repeated")
 }
 
 func (s *settings) options() (scenarios.Options, error) {
 	o := scenarios.Options{Mutant: s.mutant, Until: s.until, For: s.length, Knobs: scenarios.Values{}, Program: s.program.name}
+	o.MaxWaiting = s.maxWaiting
 	for _, k := range s.knobs {
 		name, value, ok := strings.Cut(k, "=")
 		if !ok {
@@ -141,9 +143,11 @@ If the seed of a saved failure no longer fails, at least 300 other seeds are tri
 				return err
 			}
 			o.Context = c.Context()
+			if s.alone {
+				heapOfOneRun().apply()
+			}
 			const long = 10 * time.Minute
 			if s.alone && max(scenario.Run, o.For) > long {
-				debug.SetGCPercent(100) // the state of a long run makes the heap large
 				o.Forget = to.files.history == "" && to.files.player == ""
 			}
 			if o, err = replayed(c, scenario, o); err != nil {

@@ -119,6 +119,7 @@ func (p *playing) config(c *cobra.Command, args []string) (tui.Config, error) {
 	}
 	config.Script = &play.Script{
 		Scenario: scenario, Seed: o.Seed, Knobs: o.Knobs, Mutant: o.Mutant, Labels: o.Labels, For: o.For, Acts: o.Faults, Program: o.Program,
+		MaxWaiting: o.MaxWaiting,
 	}
 	return config, config.Script.Check()
 }

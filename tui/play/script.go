@@ -16,16 +16,17 @@ import (
 
 // Script is all that a run depends on. It is a value: what changes it returns another.
 type Script struct {
-	Scenario *scenarios.Scenario // as it was opened
-	Seed     uint64
-	Knobs    scenarios.Values // turned by hand
-	Mutant   string
-	Labels   []scenarios.Label // besides those of the scenario
-	For      time.Duration     // how long the run lasts, if not as in the scenario
-	Off      []int             // of the scenario's faults, by index: those that are left out
-	Acts     faults.Schedule   // done by hand
-	Program  string            // with which lines to reproduce begin; "" is orrery
-	Keep     int               // how many events a tape of it keeps; 0 is [record.Budget]
+	Scenario   *scenarios.Scenario // as it was opened
+	Seed       uint64
+	Knobs      scenarios.Values // turned by hand
+	Mutant     string
+	Labels     []scenarios.Label // besides those of the scenario
+	MaxWaiting int               // see [scenarios.Options]
+	For        time.Duration     // how long the run lasts, if not as in the scenario
+	Off        []int             // of the scenario's faults, by index: those that are left out
+	Acts       faults.Schedule   // done by hand
+	Program    string            // with which lines to reproduce begin; "" is orrery
+	Keep       int               // how many events a tape of it keeps; 0 is [record.Budget]
 }
 
 // Edited says whether the scenario's own faults were changed, so that its name alone
@@ -50,7 +51,10 @@ func (s Script) Base() *scenarios.Scenario {
 
 // Options are with what the scenario is run.
 func (s Script) Options() scenarios.Options {
-	return scenarios.Options{Seed: s.Seed, Knobs: s.Knobs, Mutant: s.Mutant, Labels: s.Labels, For: s.For, Faults: s.Acts, Program: s.Program}
+	return scenarios.Options{
+		Seed: s.Seed, Knobs: s.Knobs, Mutant: s.Mutant, Labels: s.Labels, For: s.For, Faults: s.Acts, Program: s.Program,
+		MaxWaiting: s.MaxWaiting,
+	}
 }
 
 // Check says what is wrong with the script.
