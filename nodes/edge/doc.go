@@ -1,5 +1,5 @@
-// Package edge has sites, such as pumping stations, that go on working while they are cut off from their cloud. Afterwards,
-// both sides reconcile.
+// Package edge is a set of sites, such as pumping stations, that go on working while they are cut off from their cloud.
+// Afterwards, both sides reconcile.
 //
 // Each site controls a valve and measures the flow. Operators set the valve at the site or in the cloud.
 //

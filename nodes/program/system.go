@@ -195,6 +195,9 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	case err == nil && status == notFound && (reads || op.Name == "dequeue"):
 		return checker.Nil, checker.OutcomeOK
 	}
+	if p.SetErr(err); err == nil {
+		p.SetErr(fmt.Errorf("HTTP status %d", status))
+	}
 	s.at = (s.at + 1) % len(s.servers)
 	if reads || errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status) {
 		return checker.Nil, checker.OutcomeFailed

@@ -11,5 +11,8 @@ kubernetes: {readiness: 1s}
 services:
   web: {replicas: 2, scale: 2-12 at 30%, concurrency: 20, queue: 50, timeout: 4s, page: [20ms, products.read]}
   products: {is: database, work: 16ms, timeout: 1200ms, retry: 1200ms}
+objectives: [failed < 1% during 0s-20s, failed < 10% during 60s-100s]
+expect: violated
+check: objectives
 run: 100s
 settle: 5s

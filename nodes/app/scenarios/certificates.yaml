@@ -10,6 +10,8 @@ faults:
   - at 25s for 1s: kill web-1              # it comes back with a new certificate
   - at 32s for 20s: crash certificates     # the authority
   - at 46s for 1s: kill orders-1           # its callers need a new handshake, and have an expired certificate
-objectives: [failed < 1% for web.page during 0s-45s, failed < 1% for web.page during after]
+objectives:
+  - failed < 1% for web.page during 0s-45s
+  - failed < 1% for web.page during 54s-63s # the services need a moment to renew their certificates
 run: 55s
 settle: 8s

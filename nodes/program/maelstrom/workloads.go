@@ -254,7 +254,9 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		panic(fmt.Sprintf("maelstrom: %v", err)) // Print has checked it
 	}
 	if m.Body.text("type") == "error" {
-		switch code := m.Body.number("code"); {
+		code := m.Body.number("code")
+		p.SetErr(fmt.Errorf("error code %v", code))
+		switch {
 		case code == keyDoesNotExist && op.Name == "read":
 			return checker.Nil, checker.OutcomeOK
 		case code == preconditionFailed && op.Name == "cas":
