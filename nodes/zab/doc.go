@@ -14,8 +14,10 @@
 //	Z6  No acknowledged write is lost.                           acknowledged-writes
 //	Z7  Servers with the same log have the same state.           same-state
 //	Z8  Every server catches up after the last fault.            catch-up
-//	Z9  With fencing, only the newest holder of a lock changes   one-writer
-//	    what it protects.
+//	Z9  With fencing, no holder of a lock changes what it        one-writer
+//	    protects after a newer holder has.
+//
+// Locks are linearizable only while no holder loses its session. Z9 holds even then.
 //
 // # Messages
 //
@@ -34,14 +36,22 @@
 //
 // # How it works
 //
+// Epochs. A server votes for one candidate in an epoch, and follows the winner even if that is another one. A leader
+// steps down for a server that has accepted a newer epoch. A follower that falls behind the kept log gets a copy.
+//
 // Reads. Every server answers reads from its own state. So reads are fast and can be stale, but a client
 // never sees older data than before. With reads=ordered, reads go through the log.
 //
 // Locks. A client creates a key that ends with its session, and the leader adds a growing number to its
 // name. The client with the lowest number holds the lock. The others each watch the one before them.
 //
+// Sessions. If a session with keys is silent for too long, the leader ends it with an entry in the log. Its keys
+// vanish, it can create no more, and the client must begin a new session. A client closes its session itself if it
+// cannot find out whether a key was created or deleted. Unlike in ZooKeeper, a session without keys never expires.
+//
 // Fencing. A client that pauses for longer than its session loses its lock without noticing. Therefore it
-// sends the number of its key with every change, and the resource refuses numbers that are too old.
+// sends the number of its key with every change, and the resource refuses numbers that are too old. It keeps
+// the newest number on its disk.
 //
 // # What it survives
 //

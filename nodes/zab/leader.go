@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/kit"
-	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -18,6 +16,7 @@ type term struct {
 	acked    map[string]uint64        // the last entry on the disk of each follower
 	active   map[string]time.Duration // when each follower last answered
 	heard    map[string]time.Duration // when each session last gave a sign of life
+	expiring map[string]bool          // sessions whose end it has proposed
 	began    uint64                   // the first entry of the epoch
 	over     bool
 }
@@ -26,8 +25,8 @@ type term struct {
 // no majority follows any more.
 func (s *server) lead(p *sim.Proc) {
 	t := &term{
-		accepted: map[string]uint64{s.name: s.Epoch}, promised: map[string]bool{s.name: true}, acked: map[string]uint64{},
-		active: map[string]time.Duration{}, heard: map[string]time.Duration{},
+		accepted: map[string]uint64{s.name: max(s.Epoch, s.newest)}, promised: map[string]bool{s.name: true}, acked: map[string]uint64{},
+		active: map[string]time.Duration{}, heard: map[string]time.Duration{}, expiring: map[string]bool{},
 	}
 	s.term = t
 	defer func() {
@@ -51,6 +50,10 @@ func (s *server) lead(p *sim.Proc) {
 	s.Milestone(p, fmt.Sprintf("becomes leader of epoch %d", t.epoch))
 	t.began = s.append(p, kit.Command{}).Index
 	for s.followed(p) && s.Epoch == t.epoch {
+		if s.newest > t.epoch && !s.RefusesWinner {
+			s.Milestone(p, "steps down: a server has accepted a newer epoch, and cannot follow")
+			return
+		}
 		s.expire(p)
 		p.Sleep(s.Tick)
 	}
@@ -86,7 +89,7 @@ func (s *server) teach(p *sim.Proc, conn *sim.Conn) {
 	if err != nil || !ok || t == nil || t.over {
 		return
 	}
-	t.accepted[join.From] = join.Epoch
+	t.accepted[join.From], s.newest = join.Epoch, max(s.newest, join.Epoch)
 	s.Changed.Broadcast()
 	if !s.await(p, func() bool { return t.epoch > 0 && s.Epoch >= t.epoch || t.over }) || t.over {
 		return
@@ -134,7 +137,11 @@ func (s *server) broadcast(p *sim.Proc, conn *sim.Conn, t *term, sent uint64) {
 	for !t.over {
 		var err error
 		switch {
-		case sent < s.Length:
+		case sent+1 < s.First() && !s.StrandsFollowers: // the log no longer keeps the next entry
+			base := s.Snapshot()
+			sent = base.Length
+			err = conn.Send(p, Synchronize{sent, base})
+		case sent+1 >= s.First() && sent < s.Length:
 			entries := s.Range(sent, s.Length, most)
 			sent += uint64(len(entries))
 			err = conn.Send(p, Propose{entries})
@@ -189,8 +196,9 @@ func (s *server) commit(p *sim.Proc, t *term) {
 // propose appends a command, and answers when it is committed.
 func (s *server) propose(p *sim.Proc, m Request) kit.Answer {
 	t := s.term
+	t.heard[m.Client] = p.Elapsed()
 	if m.Sequential {
-		m.Key = fmt.Sprintf("%s%010d", m.Key, s.Length+1)
+		m.Key = sequential(m.Key, s.Length+1)
 	}
 	at := s.append(p, m.Command)
 	for s.Applied < at.Index && !t.over {
@@ -199,25 +207,15 @@ func (s *server) propose(p *sim.Proc, m Request) kit.Answer {
 	if s.Applied < at.Index || !s.Has(at) {
 		return kit.Answer{Status: kit.Unsure, Epoch: s.Epoch}
 	}
+	if m.Sequential && s.ended(m.Client) {
+		return kit.Answer{Status: kit.Rejected, Epoch: s.Epoch}
+	}
+	if m.Sequential && !s.LeavesOrphans {
+		at = s.At(s.Sessions[m.Client].Index) // of a retry: the entry that has created the key
+	}
 	a := kit.Answer{Status: kit.Done, Value: s.Read(m.Key), At: at, Epoch: s.Epoch}
 	if m.Name != "read" {
 		a.Value = s.Sessions[m.Client].Output
 	}
 	return a
-}
-
-// expire deletes the ephemeral keys of sessions that have been silent for too long. After an election, every session
-// has the whole time again.
-func (s *server) expire(p *sim.Proc) {
-	t := s.term
-	for _, key := range s.children(ephemeral) {
-		owner, _ := s.Read(key).Text()
-		if _, known := t.heard[owner]; !known {
-			t.heard[owner] = p.Elapsed()
-		}
-		if p.Elapsed()-t.heard[owner] > s.Session {
-			s.counts.Expired++
-			s.append(p, kit.Command{Op: workload.Op{Name: "write", Key: key, Input: checker.Nil}})
-		}
-	}
 }

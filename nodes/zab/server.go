@@ -2,7 +2,6 @@ package zab
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/sim"
@@ -12,9 +11,11 @@ import (
 type server struct {
 	*cluster
 	*kit.Replica
-	name string
-	role string // looking, following or leading
-	term *term  // as the leader, or as a server that tries to lead
+	name   string
+	role   string // looking, following or leading
+	leader string // that it follows; its vote in that epoch can be for another server
+	newest uint64 // the newest epoch that a server had accepted when it asked to follow this one
+	term   *term  // as the leader, or as a server that tries to lead
 }
 
 func (c *cluster) boot(name string) func(p *sim.Proc) {
@@ -36,9 +37,9 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 		})
 		for {
 			s.role = "looking"
-			if leader := s.elect(p); leader == s.name {
+			if leader := s.elect(p); leader.From == s.name {
 				s.lead(p)
-			} else if leader != "" {
+			} else if leader.From != "" {
 				s.follow(p, leader)
 			}
 			p.Sleep(s.Tick)
@@ -47,8 +48,8 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 }
 
 // elect returns the leader, or the server that should lead: the one with the newest log of all that answer. It
-// returns "" if no majority answers. A wrong choice does no harm, because a leader needs a majority of followers.
-func (s *server) elect(p *sim.Proc) string {
+// returns no name if no majority answers. A wrong choice does no harm, because a leader needs a majority of followers.
+func (s *server) elect(p *sim.Proc) Notice {
 	best := Notice{From: s.name, Last: s.Last()}
 	notices, ok := kit.Quorum(p, [][]string{s.names}, func(p *sim.Proc, to string) (Notice, error) {
 		if to == s.name {
@@ -58,21 +59,25 @@ func (s *server) elect(p *sim.Proc) string {
 		return sim.Call[Notice](p, to, Look{}, s.Tick)
 	})
 	if !ok {
-		return ""
+		return Notice{}
 	}
 	for _, n := range notices {
 		if n.Leads && n.Epoch >= s.Epoch {
-			return n.From
+			return n
 		}
 		if n.Last.After(best.Last) || n.Last == best.Last && n.From > best.From {
 			best = n
 		}
 	}
-	return best.From
+	if i := slices.IndexFunc(notices, func(n Notice) bool { return n.Leads }); i >= 0 && !s.RefusesWinner {
+		return notices[i] // it must learn that this server needs a newer epoch
+	}
+	return best
 }
 
 // follow learns from a leader until the connection is silent for too long.
-func (s *server) follow(p *sim.Proc, leader string) {
+func (s *server) follow(p *sim.Proc, chosen Notice) {
+	leader := chosen.From
 	conn, err := p.Dial(leader+":learners", s.Tick)
 	if err != nil {
 		return
@@ -86,7 +91,9 @@ func (s *server) follow(p *sim.Proc, leader string) {
 		}
 		switch m := body.(type) {
 		case NewEpoch:
-			if m.Epoch < s.Epoch || m.Epoch == s.Epoch && s.Leader != leader {
+			// A server votes once in an epoch, but follows a candidate that has won without its vote.
+			won := chosen.Leads && chosen.Epoch == m.Epoch && !s.RefusesWinner
+			if m.Epoch < s.Epoch || m.Epoch == s.Epoch && s.Leader != leader && !won {
 				return
 			}
 			if m.Epoch > s.Epoch {
@@ -102,7 +109,7 @@ func (s *server) follow(p *sim.Proc, leader string) {
 				s.Truncate(p, m.After)
 			}
 			s.synchronized(p, leader, m)
-			s.role = "following"
+			s.role, s.leader = "following", leader
 		case Propose:
 			for _, e := range m.Entries {
 				if e.Index > s.Length { // only a mutant has it already
@@ -118,9 +125,6 @@ func (s *server) follow(p *sim.Proc, leader string) {
 			s.Apply(p, m.Index)
 			_ = conn.Send(p, Ack{s.Length})
 		}
-		if s.Epoch != 0 && s.Leader != leader && s.role == "following" {
-			return
-		}
 	}
 }
 
@@ -133,7 +137,7 @@ func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
 		return s.request(p, m), nil
 	case Beat:
 		if s.role == "following" {
-			return sim.Call[Beat](p, s.Leader, m, s.Tick)
+			return sim.Call[Beat](p, s.leader, m, s.Tick)
 		}
 		if s.role != "leading" {
 			return nil, sim.ErrUnavailable
@@ -141,12 +145,12 @@ func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
 		s.term.heard[m.Session] = p.Elapsed()
 		return m, nil
 	case List:
-		if !s.reaches(p, m.Least) {
+		if s.role == "looking" || !s.reaches(p, m.Least) {
 			return nil, sim.ErrUnavailable
 		}
 		return s.children(m.Prefix), nil
 	case Watch:
-		for deadline := p.Elapsed() + s.Session; !s.Read(m.Key).IsNil(); {
+		for deadline := p.Elapsed() + s.Session/2; s.exists(m.Key); {
 			if !s.Changed.WaitTimeout(p, deadline-p.Elapsed()) {
 				return false, nil
 			}
@@ -173,7 +177,7 @@ func (s *server) request(p *sim.Proc, m Request) kit.Answer {
 		return redirect
 	}
 	m.Forwarded = true
-	a, err := sim.Call[kit.Answer](p, s.Leader, m, s.Silence)
+	a, err := sim.Call[kit.Answer](p, s.leader, m, s.Silence)
 	switch {
 	case err != nil && sim.NothingDone(err):
 		return redirect
@@ -192,15 +196,4 @@ func (s *server) reaches(p *sim.Proc, at kit.Position) bool {
 		}
 	}
 	return true
-}
-
-// children returns the keys with a prefix that are not nil, in their order.
-func (s *server) children(prefix string) (keys []string) {
-	for key, o := range s.Objects { // order-free: sorted below
-		if strings.HasPrefix(key, prefix) && !o.Value.IsNil() {
-			keys = append(keys, key)
-		}
-	}
-	slices.Sort(keys)
-	return keys
 }

@@ -28,7 +28,12 @@ var System = &scenarios.System{
 		kit.Persistence.As("persistence", "after a crash, a server still has the epoch and the entries that it acknowledged"),
 		kit.AcknowledgedWrites.As("acknowledged-writes", "no acknowledged write is lost"),
 		kit.CatchUp.As("catch-up", "after the last fault, every server catches up with the leader"),
-	), scenarios.Check{Name: "one-writer", Claim: "once a lock has a new holder, older ones change nothing"}),
+	), scenarios.Check{
+		Name: "one-writer", Claim: "once a holder of a lock has changed the resource, older holders change nothing",
+		Chance:  "change after one by another holder",
+		Applies: func(r *scenarios.Run) bool { return r.Workload.Model() == "lock" },
+		Watch:   func(r *scenarios.Run) { of(r.Cluster).writers = map[string]writer{} },
+	}),
 	Mutants: kit.Mutants[mutants](),
 	Roles: kit.Roles(
 		scenarios.Role{Name: "leader", Help: "the leader of the newest epoch"},
@@ -62,6 +67,11 @@ type settings struct {
 type mutants struct {
 	KeepsExtraEntries      bool `breaks:"Z3: a server with entries that the leader lacks joins late and keeps them (ZOOKEEPER-1154)" scenario:"late-joiner" check:"total-order" seeds:"20"`
 	AcknowledgesBeforeSync bool `breaks:"Z5: a follower acknowledges entries before they are on its disk" scenario:"power-loss" check:"persistence" seeds:"20" knobs:"fsync=10ms"`
+	RefusesWinner          bool `breaks:"Z8: a server that has voted for a losing candidate never follows the winner" scenario:"rival-candidates" check:"catch-up" seeds:"20"`
+	StrandsFollowers       bool `breaks:"Z8: a connected follower that falls behind the kept log gets no copy" scenario:"slow-follower" check:"catch-up" seeds:"5" knobs:"log-keep=5"`
+	IgnoresTokens          bool `breaks:"Z9: the resource does not compare fencing tokens" scenario:"paused-holder-fenced" check:"one-writer" seeds:"10" storm:"storm-locks"`
+	ForgetsTokens          bool `breaks:"Z9: the resource forgets the newest token when it restarts" scenario:"resource-restarts" check:"one-writer" seeds:"20" storm:"storm-locks"`
+	LeavesOrphans          bool `breaks:"progress: after a lost answer, a client keeps a key alive that it does not know of, and blocks the lock" scenario:"storm-locks" check:"progress" seeds:"20" storm:"storm-locks"`
 }
 
 // counts become the measures of a run.
@@ -82,6 +92,8 @@ type cluster struct {
 	resource string
 	counts   counts
 	clients  int
+
+	writers map[string]writer // by lock; nil unless the scenario checks one-writer
 }
 
 func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
