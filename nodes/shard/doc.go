@@ -8,6 +8,7 @@
 //
 //	S1  Operations are linearizable.                             linearizable
 //	S2  Rows that move keep every acknowledged write.            linearizable
+//	S3  With by=region, no row is stored outside its region.     residency
 //
 // # Messages
 //
@@ -19,9 +20,14 @@
 //
 // # How it works
 //
-// Rows are divided by a hash of their key, by customer, or by age (the knob by). Two hashes are
+// Rows are divided by a hash of their key, by customer, by age, or by region (the knob by). Two hashes are
 // available. When a shard is added to n others, jump hashing moves 1/(n+1) of the rows, and modulo
 // n/(n+1).
+//
+// With by=region, servers and rows belong to the regions in turn: n1 and k0 to eu, n2 and k1 to us. A hash
+// divides the rows of a region over its shards. Faults can select servers by their label, as in region=eu.
+//
+// A shard shows a row to clients and to other shards only when the row is on its disk.
 //
 // An operator adds shards in four steps, as Notion did ("Herding elephants: lessons learned from
 // sharding Postgres at Notion", 2021):

@@ -14,11 +14,20 @@ type server struct {
 	*cluster
 	name    string
 	rows    map[string]Row
+	durable map[string]uint64 // the version of each row that is on the disk
 	index   *index
 	journal *kit.Journal[change]
 	route   Route
-	next    Route // while rows move
-	sealed  bool  // it refuses requests for rows that move
+	next    Route     // while rows move
+	sealed  bool      // it refuses requests for rows that move
+	filling *backfill // the one in progress, or nil
+}
+
+// backfill is one pass that copies the rows that move.
+type backfill struct {
+	missing int
+	err     error
+	done    sim.WaitGroup
 }
 
 // change is an entry of the journal: a row, or a step of a migration.
@@ -30,8 +39,11 @@ type change struct {
 func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		s := &server{cluster: c, name: name, rows: map[string]Row{}, index: newIndex(), route: Route{1, c.Shards}}
-		c.servers[name] = s
 		s.journal = kit.OpenJournal(p, "journal", s.replay)
+		c.servers[name], s.durable = s, map[string]uint64{}
+		for key, row := range s.rows { // order-free: each key is on its own
+			s.durable[key] = row.Version
+		}
 		p.Show(func() []sim.Field {
 			return kit.Fields("rows", len(s.rows), "route", s.route.Version, "moves", s.next.Version > s.route.Version)
 		})
@@ -49,7 +61,7 @@ func (s *server) replay(c change) {
 	case c.Step.Name == "double":
 		s.next = c.Step.To
 	case c.Step.Name == "seal":
-		s.sealed = true
+		s.sealed, s.filling = true, nil // a pass from before can lack rows
 	case c.Step.Name == "open":
 		s.route, s.sealed = c.Step.To, false
 	}
@@ -59,8 +71,27 @@ func (s *server) write(p *sim.Proc, changes ...change) {
 	for _, c := range changes {
 		s.replay(c)
 		s.journal.Append(c)
+		if c.Row != nil {
+			s.stores(p, *c.Row)
+		}
 	}
 	s.journal.Sync(p)
+	for _, c := range changes {
+		if c.Row != nil {
+			s.synced(*c.Row)
+		}
+	}
+}
+
+func (s *server) synced(row Row) { s.durable[row.Key] = max(s.durable[row.Key], row.Version) }
+
+// awaitDisk blocks until a row is durable. Before that, no other node may see it: a crash would take it back, and
+// the next write would get its version.
+func (s *server) awaitDisk(p *sim.Proc, row Row) {
+	if s.durable[row.Key] < row.Version {
+		s.journal.Sync(p)
+		s.synced(row)
+	}
 }
 
 func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
@@ -70,7 +101,12 @@ func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
 			return s.moved(), nil
 		}
 		s.read(p, m.Key)
-		return Reply{Value: s.rows[m.Key].Value, Route: s.route}, nil
+		row := s.rows[m.Key]
+		if !s.ReadsUnsynced {
+			s.awaitDisk(p, row)
+		}
+		s.reveals(p, request.From, row)
+		return Reply{Value: row.Value, Route: s.route}, nil
 	case Put:
 		s.read(p, m.Key)
 		if s.refuses(m.Key) {
@@ -140,10 +176,33 @@ func (s *server) step(p *sim.Proc, m Step) (missing int, err error) {
 		s.write(p, change{Step: &m})
 		return 0, nil
 	}
+	if f := s.filling; f != nil { // the operator asks again
+		f.done.Wait(p)
+		return f.missing, f.err
+	}
+	f := &backfill{}
+	s.filling = f
+	f.done.Add(1)
+	f.missing, f.err = s.fill(p)
+	f.done.Done()
+	if s.filling == f {
+		s.filling = nil
+	}
+	return f.missing, f.err
+}
+
+// fill copies the rows that move, and returns how many of them their next shards lacked.
+func (s *server) fill(p *sim.Proc) (missing int, err error) {
 	const batch = 20
 	leaving := s.leaving()
 	for _, to := range slices.Sorted(maps.Keys(leaving)) {
 		for rows := range slices.Chunk(leaving[to], batch) {
+			for _, row := range rows {
+				if !s.CopiesUnsynced {
+					s.awaitDisk(p, row)
+				}
+				s.reveals(p, to, row)
+			}
 			n, err := sim.Call[int](p, to, Copy{rows}, s.Timeout)
 			if err != nil {
 				return missing, err

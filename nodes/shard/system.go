@@ -25,6 +25,11 @@ var System = &scenarios.System{
 	Knobs:     kit.Knobs[settings](),
 	Validate:  sound,
 	Workloads: []string{"register"},
+	Checks: []scenarios.Check{{
+		Name: "residency", Claim: "no row is ever stored outside its region", Chance: "stored row",
+		Applies: func(r *scenarios.Run) bool { return r.Cluster.String("by") == "region" },
+		Judge:   func(r *scenarios.Run) scenarios.Result { return r.Cluster.State().(*cluster).residency },
+	}},
 	Mutants:   kit.Mutants[mutants](),
 	Scenarios: files,
 	Place:     place,
@@ -41,16 +46,20 @@ var System = &scenarios.System{
 type settings struct {
 	Shards  int           `default:"3" min:"1" help:"number of shards at first; the other servers are empty"`
 	Grow    time.Duration `default:"0s" min:"0s" help:"when an operator spreads the rows over all servers; 0s means never"`
-	By      string        `default:"jump" choices:"jump modulo tenant time" help:"what decides on which shard a row is: two hashes of its key, its customer, or its age"`
+	By      string        `default:"jump" choices:"jump modulo tenant time region" help:"what decides on which shard a row is: two hashes of its key, its customer, its age, or its region"`
+	Regions int           `default:"2" min:"1" max:"4" help:"with by=region: number of regions; servers and rows belong to eu, us, asia and africa in turn"`
 	Pause   time.Duration `default:"5ms" min:"0s" help:"pause between two batches of rows that move, so that clients are not slowed down"`
 	Work    time.Duration `default:"200us" min:"0s" help:"CPU time of a server per request"`
 	Fsync   time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
 	Timeout time.Duration `default:"300ms" min:"1ms" help:"how long a request to a shard may take"`
 }
 
-// mutants break the rules of a migration.
+// mutants break the rules of the protocol.
 type mutants struct {
 	TrustsDoubleWrites bool `breaks:"S2: a row is not copied again if its write to the new shard has failed" scenario:"grow-crashes" check:"linearizable" seeds:"20"`
+	ReadsUnsynced      bool `breaks:"S1: a read returns a row that is not on the disk yet, and a crash takes it back" scenario:"power-loss" check:"linearizable" seeds:"20"`
+	CopiesUnsynced     bool `breaks:"S2: a row is copied before it is on the disk, and after a crash another write gets its version" scenario:"power-loss" check:"linearizable" seeds:"20"`
+	GrowsAcrossRegions bool `breaks:"S3: a new shard takes rows of all regions" scenario:"regions" check:"residency" seeds:"3" knobs:"by=region"`
 	SealsEarly         bool `breaks:"S2: clients use the new shards before all rows are there" scenario:"grow" check:"linearizable" seeds:"20"`
 }
 
@@ -73,6 +82,8 @@ type cluster struct {
 	pages    int            // that they read
 	requests int
 	servers  map[string]*server
+
+	residency scenarios.Result
 }
 
 func (c *cluster) measured() counts {
@@ -86,7 +97,11 @@ func (c *cluster) measured() counts {
 }
 
 func sound(v scenarios.Values, nodes int) error {
-	if s := kit.Settings[settings](v); s.Shards > nodes {
+	s := kit.Settings[settings](v)
+	if s.By == "region" && s.Regions > s.Shards {
+		return &scenarios.KnobError{Knob: "regions", Text: fmt.Sprintf("each region needs a shard, but shards is %d", s.Shards)}
+	}
+	if s.Shards > nodes {
 		return &scenarios.KnobError{Knob: "shards", Text: fmt.Sprintf("there are only %d servers, expected at most as many shards", nodes)}
 	}
 	return nil
@@ -95,11 +110,15 @@ func sound(v scenarios.Values, nodes int) error {
 func place(sc *scenarios.Cluster) {
 	c := &cluster{
 		Cluster: sc, settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc), names: sc.Servers(),
-		load: map[string]int{}, servers: map[string]*server{},
+		load: map[string]int{}, servers: map[string]*server{}, residency: scenarios.Result{Verdict: checker.OK},
 	}
 	sc.SetState(c)
-	for _, name := range c.names {
-		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})
+	for i, name := range c.names {
+		node := sc.World().Node(name, c.boot(name))
+		node.SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})
+		if c.By == "region" {
+			node.SetLabel("region", c.region(i))
+		}
 	}
 	if c.Grow > 0 {
 		sc.World().Node(sc.NodeName("operator"), c.migrate)
@@ -122,6 +141,8 @@ func (c *cluster) place(key string, r Route) string {
 	switch c.By {
 	case "tenant":
 		return kit.Jump(shards, 0)(strconv.Itoa(int(number(key)/rowsPerTenant)), 1)[0]
+	case "region":
+		return c.placeAtHome(key, r)
 	case "time":
 		return shards[min(int(number(key)/rowsPerShard), len(shards)-1)]
 	}
@@ -135,11 +156,15 @@ func (c *cluster) migrate(p *sim.Proc) {
 	step := func(name string) (missing int) {
 		for _, shard := range c.names {
 			for {
-				n, err := sim.Call[int](p, shard, Step{name, to}, time.Minute)
+				patience := 4 * c.Timeout // a shard that loses power never answers
+				began := p.Elapsed()
+				n, err := sim.Call[int](p, shard, Step{name, to}, patience)
 				if missing += n; err == nil {
 					break
 				}
-				p.Sleep(c.Timeout)
+				if p.Elapsed()-began < patience { // else ask at once, so as not to miss the end of a long step
+					p.Sleep(c.Timeout)
+				}
 			}
 		}
 		return missing
