@@ -10,19 +10,21 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// broker has copies of some partitions. The primary of the last log coordinates the consumers: it keeps their positions.
+// broker has copies of some partitions. The primary of the log of positions coordinates the consumers.
 type broker struct {
 	*cluster
-	*insync.Server[Record]
+	*insync.Server[logged]
 	name       string
 	generation uint64
 	heard      map[string]time.Duration // when each consumer last joined
 	members    []string
+	producers  []producers // by partition
 }
 
 func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
-		b := &broker{cluster: c, Server: insync.Open[Record](p, c.replication), name: name, heard: map[string]time.Duration{}}
+		b := &broker{cluster: c, Server: insync.Open[logged](p, c.replication), name: name, heard: map[string]time.Duration{}}
+		b.producers = make([]producers, c.Partitions)
 		p.Show(func() []sim.Field {
 			events := 0
 			for _, r := range b.Copies {
@@ -41,7 +43,11 @@ func (b *broker) handle(p *sim.Proc, body any) (any, error) {
 	shard := b.Partitions // the log of positions
 	switch m := body.(type) {
 	case Produce:
-		shard = b.partition(m.Key)
+		shard = b.partition(m.Event)
+	case numbered:
+		shard = b.partition(m.Event)
+	case deadLetter:
+		shard = b.deadLog()
 	case Fetch:
 		shard = m.Partition
 	case Join, Commit:
@@ -57,31 +63,53 @@ func (b *broker) handle(p *sim.Proc, body any) (any, error) {
 	}
 	switch m := body.(type) {
 	case Produce:
-		return true, b.produce(p, shard, m.Event)
+		return true, b.produce(p, shard, numbered{Event: m.Event})
+	case numbered:
+		return true, b.produce(p, shard, m)
+	case deadLetter:
+		return true, b.putAside(p, m)
 	case Fetch:
 		return b.fetch(m), nil
 	case Join:
 		return b.join(p, m.Consumer), nil
 	case Commit:
-		if m.Generation != b.generation {
-			return nil, errMoved
-		}
-		return true, b.Append(p, shard, true, Record{Partition: m.Partition, Next: m.Next})
+		return true, b.commit(p, m)
 	}
 	return nil, sim.ErrRefused
 }
 
-func (b *broker) produce(p *sim.Proc, shard int, e Event) error {
-	const remembered = 1000
-	r := b.Copies[shard].Entries
-	repeated := slices.ContainsFunc(r[max(len(r)-remembered, 0):], func(r insync.Entry[Record]) bool { return r.Data.Event == e })
-	switch {
-	case len(b.Shards[shard].InSync) < b.MinInSync:
-		return sim.ErrUnavailable
-	case repeated && b.Idempotent:
-		return b.Append(p, shard, b.Acks == "all") // the producer did not get the first answer: wait for the event
+// commit moves the position of the group. It refuses old consumers, and a request that a later one has overtaken.
+func (b *broker) commit(p *sim.Proc, m Commit) error {
+	if m.Generation != b.generation || b.generation < b.firstGeneration() {
+		return errMoved
 	}
-	return b.Append(p, shard, b.Acks == "all", Record{Event: e})
+	if m.Next < b.position(m.Partition) && !b.RewindsPosition {
+		return errLate
+	}
+	return b.Append(p, b.Partitions, true, logged{Record: Record{Partition: m.Partition, Next: m.Next}})
+}
+
+// position returns the position of the group in a partition.
+func (b *broker) position(partition int) int {
+	for _, e := range slices.Backward(b.Copies[b.Partitions].Entries) {
+		if e.Data.Partition == partition {
+			return e.Data.Next
+		}
+	}
+	return 0
+}
+
+// firstGeneration is higher than all generations of earlier coordinators.
+func (b *broker) firstGeneration() uint64 { return b.Shards[b.Partitions].Term << 32 }
+
+// putAside appends an event to the dead-letter queue, once.
+func (b *broker) putAside(p *sim.Proc, m deadLetter) error {
+	for _, e := range b.Copies[b.deadLog()].Entries {
+		if e.Data.Record == m.Record {
+			return b.Append(p, b.deadLog(), true) // wait until all copies have it
+		}
+	}
+	return b.Append(p, b.deadLog(), true, logged{Record: m.Record})
 }
 
 // fetch returns events that all copies in sync have.
@@ -100,20 +128,13 @@ func (b *broker) fetch(m Fetch) Batch {
 func (b *broker) join(p *sim.Proc, consumer string) Assignment {
 	b.heard[consumer] = p.Elapsed()
 	members := slices.DeleteFunc(slices.Sorted(maps.Keys(b.heard)), func(name string) bool { return p.Elapsed()-b.heard[name] > b.Session })
-	if !slices.Equal(members, b.members) {
+	if !slices.Equal(members, b.members) || b.generation < b.firstGeneration() {
 		b.members = members
-		b.generation = max(b.generation+1, b.Shards[b.Partitions].Term<<32) // higher than those of an earlier coordinator
+		b.generation = max(b.generation+1, b.firstGeneration())
 	}
 	a := Assignment{Generation: b.generation}
 	for i := slices.Index(members, consumer); i < b.Partitions; i += len(members) {
-		next := 0
-		for _, e := range slices.Backward(b.Copies[b.Partitions].Entries) {
-			if e.Data.Partition == i {
-				next = e.Data.Next
-				break
-			}
-		}
-		a.Partitions, a.Next = append(a.Partitions, i), append(a.Next, next)
+		a.Partitions, a.Next = append(a.Partitions, i), append(a.Next, b.position(i))
 	}
 	return a
 }

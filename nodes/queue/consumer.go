@@ -52,12 +52,7 @@ func (c *cluster) process(p *sim.Proc, broker string, generation uint64, partiti
 			return 0, err
 		}
 	}
-	for i, e := range batch.Events {
-		if !c.event(p, e) {
-			batch = Batch{batch.Events[:i], after + i} // the consumer begins here when it tries again
-			break
-		}
-	}
+	batch = c.work(p, broker, partition, after, batch.Events)
 	if c.handle == nil {
 		if _, err := sim.Call[int](p, databaseName, Store{partition, after, batch}, c.Timeout); err != nil {
 			return 0, err
@@ -66,23 +61,50 @@ func (c *cluster) process(p *sim.Proc, broker string, generation uint64, partiti
 	if c.Delivery == "at-least-once" {
 		err = commit()
 	}
-	return len(batch.Events), err
+	return batch.Next - after, err
+}
+
+// work processes the events after a position until one fails. It returns those that have a result, and the position at
+// which to go on. That is behind a dead letter only when the dead-letter queue has it.
+func (c *cluster) work(p *sim.Proc, broker string, partition, after int, events []Event) Batch {
+	done := Batch{Next: after}
+	for _, e := range events {
+		ok := c.event(p, e)
+		if !ok && (!c.DeadLetters || !c.poisoned(e)) {
+			break // if a handler is unavailable, the event is not to blame
+		}
+		for attempts := 1; !ok && attempts < c.MaxAttempts; attempts++ {
+			ok = c.event(p, e)
+		}
+		if !ok {
+			if _, err := sim.Call[bool](p, broker, deadLetter{Record{e, partition, done.Next + 1}}, c.Timeout); err != nil {
+				break
+			}
+		}
+		if ok || c.StoresDeadLetters {
+			done.Events = append(done.Events, e)
+		}
+		done.Next++
+	}
+	return done
+}
+
+// poisoned reports whether an event fails whenever it is tried.
+func (c *cluster) poisoned(e Event) bool {
+	return c.Poison > 0 && kit.Hash(e.Value.String())%c.Poison == 0
 }
 
 // event processes an event. It returns false if that failed.
 func (c *cluster) event(p *sim.Proc, e Event) bool {
 	p.Work(c.Process)
-	if c.Poison > 0 && kit.Hash(e.Value.String())%c.Poison == 0 { // this event fails whenever it is tried
-		if c.DeadLetters {
-			c.counts.DeadLetters++
-		}
-		return c.DeadLetters
+	if c.poisoned(e) {
+		return false
 	}
 	if c.handle != nil {
 		if c.handle(p, e) != nil {
 			return false
 		}
-		c.database.effects[e]++
+		c.database.apply(e)
 	}
 	return true
 }
@@ -91,6 +113,7 @@ func (c *cluster) event(p *sim.Proc, e Event) bool {
 type database struct {
 	effects map[Event]int // how often each event had an effect
 	next    map[int]int   // position by partition
+	order   []Event       // by their first effects
 }
 
 func (c *cluster) store(p *sim.Proc) {
@@ -113,11 +136,17 @@ func (c *cluster) store(p *sim.Proc) {
 	})
 }
 
-func newDatabase() *database { return &database{map[Event]int{}, map[int]int{}} }
+func newDatabase() *database { return &database{effects: map[Event]int{}, next: map[int]int{}} }
+
+func (d *database) apply(e Event) {
+	if d.effects[e]++; d.effects[e] == 1 {
+		d.order = append(d.order, e)
+	}
+}
 
 func (d *database) add(m Store) {
 	for _, e := range m.Events {
-		d.effects[e]++
+		d.apply(e)
 	}
 	d.next[m.Partition] = m.Next
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
-	"github.com/orrery-sim/orrery/sim/record"
 )
 
 //go:embed doc.go scenarios
@@ -33,20 +32,20 @@ var System = &scenarios.System{
 			Judge: func(r *scenarios.Run) scenarios.Result {
 				c := of(r.Cluster)
 				lost, sent := outside(r, c.stored(), 1, math.MaxInt)
-				return c.replication.Judge(lost, sent, func(op checker.Operation) Record { return Record{Event: Event{op.Key, op.Input}} })
+				return c.replication.Judge(lost, sent, func(op checker.Operation) logged {
+					e := Event{op.Key, op.Input}
+					return logged{Record{Event: e}, c.sent[e]}
+				})
 			},
 			Lost: func(r *scenarios.Run) (int, bool) {
 				lost, sent := outside(r, of(r.Cluster).stored(), 1, math.MaxInt)
 				return len(lost), sent > 0
 			}},
-		{Name: "processed", Claim: "every acknowledged event is processed", AtEnd: true,
-			Judge: func(r *scenarios.Run) scenarios.Result {
-				return judge(r, of(r.Cluster).database.effects, 1, math.MaxInt, "not processed")
-			}},
-		{Name: "once", Claim: "no event is processed twice", AtEnd: true,
-			Judge: func(r *scenarios.Run) scenarios.Result {
-				return judge(r, of(r.Cluster).database.effects, 0, 1, "processed more than once")
-			}},
+		{Name: "processed", Claim: "every acknowledged event is processed, or else is a dead letter", AtEnd: true, Judge: processed,
+			Chance: "acknowledged event", Count: kit.Succeeded("send")},
+		{Name: "once", Claim: "no event is processed twice", AtEnd: true, Judge: once,
+			Chance: "processed event", Count: func(r *scenarios.Run) int { return len(of(r.Cluster).database.order) }},
+		{Name: "ordered", Claim: "events with the same key are processed in the order in which they were sent", Judge: ordered},
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
@@ -58,13 +57,15 @@ var System = &scenarios.System{
 	Place:     func(c *scenarios.Cluster) { Place(c, nil) },
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
 		c := of(sc)
-		return &session{cluster: c, random: p.Rand("brokers"), broker: c.names[0]}
+		c.sessions++
+		return &session{cluster: c, random: p.Rand("brokers"), broker: c.names[0], last: sequence{Producer: c.sessions}}
 	},
 	Measure: func(r *scenarios.Run) []scenarios.Measure {
 		c := of(r.Cluster)
 		unprocessed, _ := outside(r, c.database.effects, 1, math.MaxInt)
 		repeated, _ := outside(r, c.database.effects, 0, 1)
 		c.counts.Unprocessed, c.counts.Repeated = len(unprocessed), len(repeated)
+		c.counts.DeadLetters = len(c.deadLetters())
 		return kit.Measures(c.counts)
 	},
 }
@@ -79,13 +80,14 @@ type settings struct {
 	MinInSync   int           `default:"2" min:"1" help:"number of copies in sync without which a partition refuses events"`
 	Unclean     bool          `default:"false" help:"a copy that lacks events can replace the last one that has them all"`
 	Flush       bool          `default:"true" help:"brokers write events to the disk before they acknowledge them; Kafka does not"`
-	Idempotent  bool          `default:"true" help:"brokers recognise events that a producer sends again"`
+	Idempotent  bool          `default:"true" help:"producers number their events, so brokers recognise retries"`
 	Consumers   int           `default:"2" min:"1" help:"number of nodes that process events"`
 	Delivery    string        `default:"exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
 	Batch       int           `default:"10" min:"1" help:"number of events that a consumer takes at a time"`
 	Process     time.Duration `default:"2ms" min:"0s" help:"CPU time of a consumer per event"`
 	Poison      uint64        `default:"0" help:"one event in this number cannot be processed; 0 means none"`
-	DeadLetters bool          `default:"true" help:"events that cannot be processed are put aside"`
+	DeadLetters bool          `default:"true" help:"events that cannot be processed go to a dead-letter queue, and have no effect"`
+	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries such an event first"`
 	Session     time.Duration `default:"1s" min:"10ms" help:"silence after which a consumer loses its partitions"`
 	Poll        time.Duration `default:"50ms" min:"1ms" help:"pause of a consumer that has nothing to do"`
 	Silence     time.Duration `default:"600ms" min:"200ms" help:"silence after which a broker is taken for dead"`
@@ -96,8 +98,12 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	ForgetsTail        bool `breaks:"Q1: a broker that restarts drops events that other copies may lack, as Kafka did before version 0.11 (KIP-101)" scenario:"power-loss" check:"acknowledged-events" seeds:"20"`
-	TrustsOldConsumers bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
+	ForgetsTail          bool `breaks:"Q1: a broker that restarts drops events that other copies may lack, as Kafka did before version 0.11 (KIP-101)" scenario:"power-loss" check:"acknowledged-events" seeds:"20"`
+	StoresDeadLetters    bool `breaks:"Q2: a consumer stores a result for an event that it has put aside" scenario:"dead-letters" check:"processed" seeds:"3" knobs:"poison=50"`
+	SearchesRecentEvents bool `breaks:"Q3: a broker ignores sequence numbers, and looks for a retried event among the last 1,000" scenario:"late-retries" check:"once" seeds:"3"`
+	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once"`
+	SpreadsKeys          bool `breaks:"Q4: events with the same key go to different partitions" scenario:"calm" check:"ordered" seeds:"3"`
+	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
 }
 
 // counts become the measures of a run.
@@ -105,7 +111,7 @@ type counts struct {
 	Unprocessed int `unit:"events" help:"acknowledged events that had no effect"`
 	Repeated    int `unit:"events" help:"events that had their effect more than once"`
 	Lag         int `unit:"events" help:"most events of a partition that waited for a consumer"`
-	DeadLetters int `help:"events that were put aside"`
+	DeadLetters int `help:"events in the dead-letter queue"`
 }
 
 // cluster is what all nodes of a run share.
@@ -116,9 +122,11 @@ type cluster struct {
 	counts      counts
 	names       []string // of the brokers
 	consumers   []string
-	replication *insync.Config[Record]
+	replication *insync.Config[logged]
 	database    *database
 	handle      Handler
+	sessions    int
+	sent        map[Event]sequence // seen from outside
 }
 
 // Handler processes an event of a consumer. If it fails, the consumer tries the event again.
@@ -142,10 +150,14 @@ func sound(v scenarios.Values, nodes int) error {
 func Place(sc *scenarios.Cluster, handle Handler) {
 	s, m := kit.Settings[settings](sc.Values), kit.Injected[mutants](sc)
 	c := &cluster{Cluster: sc, settings: s, mutants: m, names: sc.Servers(), handle: handle, database: newDatabase()}
-	c.replication = &insync.Config[Record]{
+	c.replication = &insync.Config[logged]{
 		Cluster: sc, Master: "controller", Shards: s.Partitions + 1, Copies: s.Replication, Beat: s.Silence / 6, Silence: s.Silence, Timeout: s.Timeout,
 		Unclean: s.Unclean, Unsynced: !s.Flush, ForgetsTail: m.ForgetsTail,
 	}
+	if s.Poison > 0 && s.DeadLetters {
+		c.replication.Shards++
+	}
+	c.sent = map[Event]sequence{}
 	sc.SetState(c)
 	disk := sim.DiskConfig{Sync: sim.Constant(c.Fsync)}
 	for _, name := range c.names {
@@ -161,8 +173,16 @@ func Place(sc *scenarios.Cluster, handle Handler) {
 	}
 }
 
-// partition returns the partition of a key.
-func (c *cluster) partition(key string) int { return int(kit.Hash(key) % uint64(c.Partitions)) }
+// partition returns the partition of an event, which depends only on its key.
+func (c *cluster) partition(e Event) int {
+	if c.SpreadsKeys {
+		e.Key = e.String()
+	}
+	return int(kit.Hash(e.Key) % uint64(c.Partitions))
+}
+
+// deadLog returns the log of the dead-letter queue. It follows the partitions and the log of positions.
+func (c *cluster) deadLog() int { return c.Partitions + 1 }
 
 // stored counts the events in the logs of all primaries.
 func (c *cluster) stored() map[Event]int {
@@ -193,31 +213,4 @@ func judge(r *scenarios.Run, count map[Event]int, least, most int, problem strin
 		return scenarios.Violated("%d of %d acknowledged events are %s, the first of them by %v", len(bad), sent, problem, bad[0])
 	}
 	return scenarios.Result{Verdict: checker.OK}
-}
-
-// session is a producer.
-type session struct {
-	*cluster
-	random *sim.Rand
-	broker string
-}
-
-// Server implements [workload.Attributed].
-func (s *session) Server() string { return s.broker }
-
-// Do implements [workload.Session]. It sends an event again until a broker acknowledges it.
-func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
-	outcome := checker.OutcomeFailed
-	for deadline := p.Elapsed() + timeout; p.Elapsed() < deadline; {
-		_, err := sim.Call[bool](p, s.broker, Produce{Event{op.Key, op.Input}}, min(s.Timeout, deadline-p.Elapsed()))
-		if err == nil {
-			return checker.Nil, checker.OutcomeOK
-		}
-		if !sim.NothingDone(err) {
-			outcome = record.OutcomeOf(err)
-		}
-		s.broker = s.names[s.random.IntN(len(s.names))]
-		p.Sleep(min(10*time.Millisecond, deadline-p.Elapsed()))
-	}
-	return checker.Nil, outcome
 }

@@ -11,7 +11,7 @@ type Event struct {
 // String returns a text such as "k7=12".
 func (e Event) String() string { return e.Key + "=" + e.Value.String() }
 
-// Record is an entry of a broker's logs: an event, or in the last log, a position that a consumer has committed.
+// Record is an entry of a broker's logs: an event, or in the log of positions, a position that a consumer has committed.
 type Record struct {
 	Event
 	Partition, Next int
@@ -19,6 +19,30 @@ type Record struct {
 
 // Produce sends an event to any broker. The answer is true.
 type Produce struct{ Event }
+
+// sequence numbers the events of a producer from 1. A retry has the number of the first attempt.
+type sequence struct{ Producer, Number int }
+
+// numbered is a Produce of an idempotent producer.
+type numbered struct {
+	Event
+	Sequence sequence
+}
+
+// TraceName names it like the request without a number.
+func (numbered) TraceName() string { return "Produce" }
+
+// logged is a Record with its number. So the numbers are replicated, and every new primary knows them.
+type logged struct {
+	Record
+	Sequence sequence
+}
+
+// deadLetter adds an event to the dead-letter queue, with its partition and the position after it. The answer is true.
+type deadLetter struct{ Record }
+
+// TraceName returns the name in traces.
+func (deadLetter) TraceName() string { return "DeadLetter" }
 
 // Join asks the coordinator for partitions, and is a consumer's heartbeat. The answer is an Assignment.
 type Join struct{ Consumer string }
