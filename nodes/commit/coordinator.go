@@ -30,7 +30,11 @@ func (s *server) coordinate(p *sim.Proc, steps []workload.Step) (any, error) {
 	s.counts.Transactions++
 	if commit = commit && s.all(p, members, Prepare{id, members}, 2); commit {
 		if s.Phases == 3 {
-			s.all(p, members, PreCommit{id}, 2) // who does not answer learns the decision from the others
+			s.messages += 2 * len(kit.Without(members, []string{s.name}))
+			if !s.align(p, members, PreCommit{id}) {
+				delete(s.running, id)
+				return nil, errReplaced
+			}
 		}
 		s.decide(p, id, members)
 	} else {
@@ -80,7 +84,9 @@ func (s *server) recover(p *sim.Proc) {
 		p.Sleep(s.Patience / 2)
 		for _, id := range s.open() {
 			if t := s.parts[id]; t != nil && p.Elapsed()-t.heard > s.Patience {
-				if phase := s.find(p, id, t); phase >= Aborted && s.ended[id] == 0 {
+				if s.Phases == 3 && t.phase != Executing && !s.SkipsTermination && !s.AbortsAlone {
+					s.beginTermination(p, id, t)
+				} else if phase := s.find(p, id, t); phase >= Aborted && s.ended[id] == 0 {
 					s.end(p, id, phase)
 					s.write(p, entry{ID: id, Phase: phase})
 				}
@@ -112,7 +118,7 @@ func (s *server) find(p *sim.Proc, id ID, t *part) Phase {
 	if s.Phases == 2 || newest >= Aborted {
 		return newest
 	}
-	if newest == PreCommitted { // all have voted yes (Skeen, "Nonblocking Commit Protocols", SIGMOD 1981)
+	if newest == PreCommitted { // only the mutant skips-termination gets here
 		return Committed
 	}
 	return Aborted

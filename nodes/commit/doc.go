@@ -8,7 +8,8 @@
 //	C1  All participants of a transaction commit it, or none.    atomic
 //	C2  Transactions are strictly serializable.                  isolated
 //
-// With phases=3, both need a network without partitions.
+// With phases=3, both need what the paper assumes: a server that is up answers within the timeout.
+// Partitions, lost packets, pauses and stalled disks break that assumption. Crashes do not.
 //
 // # Messages
 //
@@ -20,6 +21,8 @@
 //	PreCommit  only with three phases: all can
 //	Decide     the last phase: commit, or abort
 //	Ask        participant to coordinator or participant: how did it end?
+//	Poll       the same with three phases, and: have you restarted since your vote?
+//	Move       backup coordinator to participant: take my phase
 //
 // # How it works
 //
@@ -30,6 +33,10 @@
 // Three phases (Skeen, "Nonblocking Commit Protocols", SIGMOD 1981). Before the decision, everybody learns that all have
 // voted yes. So the others can end the transaction without the coordinator. They take silent servers for dead, and
 // in a partition, the two sides can decide differently.
+//
+// Termination. The first participant that has stayed up becomes the backup coordinator. It moves the others to its own
+// phase. Then it commits if that is pre-committed, and aborts otherwise. A restarted participant only asks for the
+// decision. If all have restarted, they wait until one knows it, or until all are back and none does.
 //
 // Deadlocks end by a timeout.
 //

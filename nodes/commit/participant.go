@@ -35,6 +35,11 @@ type part struct {
 	members []string
 	heard   time.Duration // when the coordinator last said something
 	voted   time.Duration // when it voted yes
+
+	// With three phases:
+	recovered   bool // the server has restarted since its vote, so the others may have gone on without it
+	obeys       int  // rank of the newest coordinator: 0 for the first, then the members from 1
+	terminating bool
 }
 
 // entry is an entry of the journal: a transaction reaches a phase.
@@ -64,8 +69,11 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 func (s *server) replay(p *sim.Proc, e entry) {
 	switch e.Phase {
 	case Prepared, PreCommitted:
+		if s.ended[e.ID] != 0 {
+			return
+		}
 		if s.parts[e.ID] == nil {
-			s.parts[e.ID] = &part{writes: e.Writes, members: e.Members, voted: p.Elapsed()}
+			s.parts[e.ID] = &part{writes: e.Writes, members: e.Members, voted: p.Elapsed(), recovered: true}
 			for _, w := range e.Writes {
 				s.locks[w.Key] = e.ID
 			}
@@ -122,11 +130,11 @@ func (s *server) handle(p *sim.Proc, body any) (any, error) {
 		}
 		return true, nil
 	case PreCommit:
-		if t := s.parts[m.ID]; t != nil {
-			t.phase, t.heard = PreCommitted, p.Elapsed()
-			s.write(p, entry{ID: m.ID, Phase: PreCommitted})
-		}
-		return true, nil
+		return s.obey(p, move{m.ID, 0, PreCommitted}), nil
+	case move:
+		return s.obey(p, m), nil
+	case poll:
+		return s.standing(p, m.ID), nil
 	case Decide:
 		phase := Aborted
 		if m.Commit {

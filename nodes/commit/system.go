@@ -24,9 +24,10 @@ var System = &scenarios.System{
 	Knobs:     kit.Knobs[settings](),
 	Workloads: []string{"transactions"},
 	Checks: []scenarios.Check{
-		{Name: "atomic", Claim: "all participants of a transaction commit it, or none", Judge: func(r *scenarios.Run) scenarios.Result {
-			return of(r.Cluster).split
-		}},
+		{Name: "atomic", Claim: "all participants of a transaction commit it, or none",
+			Chance: "second decision on a transaction", Judge: func(r *scenarios.Run) scenarios.Result {
+				return of(r.Cluster).split
+			}},
 		{Name: "isolated", Claim: "transactions are strictly serializable", Judge: func(r *scenarios.Run) scenarios.Result {
 			return scenarios.JudgeIsolation(r, "strict-serializable")
 		}},
@@ -59,8 +60,9 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	AbortsAlone bool `breaks:"C1: a participant that has voted yes aborts when the coordinator is silent" scenario:"partitions" check:"atomic" seeds:"20"`
-	TellsEarly  bool `breaks:"C1: the coordinator announces the decision before it is on the disk" scenario:"crashes" check:"atomic" seeds:"50"`
+	AbortsAlone      bool `breaks:"C1: a participant that has voted yes aborts when the coordinator is silent" scenario:"partitions" check:"atomic" seeds:"20"`
+	TellsEarly       bool `breaks:"C1: the coordinator announces the decision before it is on the disk" scenario:"crashes" check:"atomic" seeds:"50"`
+	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3"`
 }
 
 // counts become the measures of a run.
@@ -104,6 +106,9 @@ func (c *cluster) owner(key string) string { return kit.Jump(c.names, 0)(key, 1)
 // observe compares the decisions of the participants.
 func (c *cluster) observe(p *sim.Proc, id ID, phase Phase) {
 	first, known := c.decisions[id]
+	if known && first.at.Who != p.Node().Name() {
+		p.Chance("atomic")
+	}
 	switch {
 	case !known:
 		c.decisions[id] = decision{phase, scenarios.Now(p, fmt.Sprintf("has %v a transaction", phase))}

@@ -28,7 +28,7 @@ type Prepare struct {
 	Members []string // all participants
 }
 
-// PreCommit is the third phase: it says that all have voted yes. The answer is true.
+// PreCommit is the third phase: it says that all have voted yes. The answer is false if a backup has taken over.
 type PreCommit struct{ ID }
 
 // Decide tells a participant the decision. The answer is true.
@@ -39,6 +39,28 @@ type Decide struct {
 
 // Ask asks a server what it knows of a transaction. The answer is a Phase.
 type Ask struct{ ID }
+
+// poll is Ask with three phases. The answer is a standing.
+type poll struct{ ID }
+
+// TraceName returns the name in traces.
+func (poll) TraceName() string { return "Poll" }
+
+// standing is the state of a transaction on a server. The phase is Executing while the server coordinates it.
+type standing struct {
+	Phase       Phase
+	Operational bool // it is a participant, and has been up since its vote
+}
+
+// move tells a participant to take the phase of a backup coordinator. The answer is false if a later one has taken over.
+type move struct {
+	ID
+	Rank  int
+	Phase Phase
+}
+
+// TraceName returns the name in traces.
+func (move) TraceName() string { return "Move" }
 
 // Phase is how far a transaction is on a participant.
 type Phase int
