@@ -219,9 +219,12 @@ func (c *Contradictions) If(isWrong bool, knob, format string, args ...any) {
 // Err returns all errors as one, or nil.
 func (c *Contradictions) Err() error { return errors.Join(c.errs...) }
 
-// contradictions returns the errors of [System.Validate].
-func (s *System) contradictions(v Values, nodes int) []problem {
+// contradictions returns the errors of [System.Validate] and [System.ValidateWorkload].
+func (s *System) contradictions(v Values, nodes int, kind string) []problem {
 	var errs []error
+	if s.ValidateWorkload != nil {
+		errs = unjoin(s.ValidateWorkload(v, kind))
+	}
 	for _, validate := range []func(Values, int) error{s.Validate, s.Sound} {
 		if validate != nil {
 			errs = append(errs, unjoin(validate(v, nodes))...)

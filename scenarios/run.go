@@ -139,7 +139,7 @@ func (s *Scenario) Settings(o Options) (Values, error) {
 	}
 	values, wrong := fill(s.System.Knobs, o.settings(s))
 	if len(wrong) == 0 {
-		wrong = s.System.contradictions(values, s.Nodes)
+		wrong = s.System.contradictions(values, s.Nodes, s.Workload.Kind)
 	}
 	var err error
 	for _, p := range wrong {

@@ -162,7 +162,7 @@ func (s *Scenario) check() []problem {
 	}
 	values, wrong := fill(s.System.Knobs, s.Knobs)
 	if len(wrong) == 0 && !hasAny(found, "nodes") {
-		wrong = s.System.contradictions(values, s.Nodes)
+		wrong = s.System.contradictions(values, s.Nodes, s.Workload.Kind)
 	}
 	found = append(found, wrong...)
 	for i, tag := range s.Tags {

@@ -45,6 +45,8 @@ type System struct {
 	// Validate finds knobs that contradict each other or the number of servers, see
 	// [Contradictions]. It can be nil. Ranges are checked before.
 	Validate func(v Values, nodes int) error
+	// ValidateWorkload finds knobs that contradict the kind of workload. It can be nil.
+	ValidateWorkload func(v Values, kind string) error
 	// Worlds are the settings that dense storms draw, and the conditions of the promises.
 	Worlds Worlds
 

@@ -12,11 +12,13 @@
 //	Q1  A read returns the last acknowledged write, or newer.    reads-last-write
 //	Q2  No acknowledged element of a set is lost.                acknowledged-writes
 //	Q3  At the end, all replicas of a key have the same data.    convergence
+//	Q4  W different servers store each acknowledged write.       write-quorum
 //
 // They depend on knobs:
 //
-//	Q1  needs R + W > N, sloppy=false, and clocks that agree
-//	Q2  needs merge=siblings or merge=union
+//	Q1  needs R + W > N, sloppy=false, and clocks that agree; for sets, also Q2
+//	Q2  needs merge=siblings or merge=union; the latter works only with the workload set
+//	Q3  needs repair above 0s
 //
 // # Messages
 //
@@ -32,8 +34,8 @@
 // Placement. A ring of hashes decides which servers are the replicas of a key.
 //
 // Missed writes. If a replica does not answer, another server keeps the write as a hint and delivers it
-// later. With sloppy=true, the next server on the ring keeps it and counts towards W. Then a partition stops
-// no writes, but a read can miss them.
+// later. With sloppy=true, the next server on the ring keeps it and counts towards W. Each server stands in for
+// one replica at most. Then any W servers can accept a write, but a read can miss it.
 //
 // Repair. A read sends the newest value to replicas that lack it. Servers also compare hashes of
 // their keys now and then, and exchange what differs.

@@ -16,6 +16,9 @@ var ok = scenarios.Result{Verdict: checker.OK}
 // readsLastWrite is the promise of a regular register (Lamport, "On Interprocess Communication", 1986): a read
 // returns a value that no acknowledged write had replaced before the read began.
 func readsLastWrite(r *scenarios.Run) scenarios.Result {
+	if r.Workload.Model() == "set" {
+		return readsElements(r)
+	}
 	initial := checker.Operation{Call: -1, Return: -1, Outcome: checker.OutcomeOK}
 	writes := map[string][]checker.Operation{}
 	for _, op := range r.Workload.Ops() {
@@ -35,8 +38,34 @@ func readsLastWrite(r *scenarios.Run) scenarios.Result {
 		}
 		if by != nil {
 			res := scenarios.Violated("%v, but %v had replaced that", read, *by)
+			if by == &initial {
+				res = scenarios.Violated("%v, but no client had written that", read)
+			}
 			res.Event = read.ReturnEvent
 			return res
+		}
+	}
+	return ok
+}
+
+// readsElements is the same promise for sets: a read has every element that was acknowledged before it began.
+func readsElements(r *scenarios.Run) scenarios.Result {
+	added := map[string][]checker.Operation{}
+	for _, op := range r.Workload.Ops() {
+		if op.Outcome != checker.OutcomeOK {
+			continue
+		}
+		if op.Op == "add" {
+			added[op.Key] = append(added[op.Key], op)
+			continue
+		}
+		elements, _ := op.Output.Elems()
+		for _, add := range added[op.Key] {
+			if add.Return < op.Call && !slices.Contains(elements, add.Input) {
+				res := scenarios.Violated("%v lacks the element of the earlier %v", op, add)
+				res.Event = op.ReturnEvent
+				return res
+			}
 		}
 	}
 	return ok
@@ -49,6 +78,10 @@ type version struct {
 
 // confirms is called when a write is acknowledged.
 func (c *cluster) confirms(p *sim.Proc, key string, v Version) {
+	c.demand(p, key, v, c.W)
+	if c.Sloppy && !c.wantsOverlap {
+		return
+	}
 	var behind []string
 	for _, name := range c.replicas(key) {
 		if v.after(c.servers[name].cells[key].newest()) {
@@ -124,4 +157,30 @@ func converged(r *scenarios.Run) scenarios.Result {
 		}
 	}
 	return ok
+}
+
+// readsAfterWrites counts the reads that could have been stale.
+func readsAfterWrites(r *scenarios.Run) (n int) {
+	since := map[string]int64{} // by key: the first acknowledgement
+	for _, op := range r.Workload.Ops() {
+		switch at, written := since[op.Key]; {
+		case op.Outcome != checker.OutcomeOK:
+		case op.Op != "read" && (!written || op.Return < at):
+			since[op.Key] = op.Return
+		case op.Op == "read" && written && at < op.Call:
+			n++
+		}
+	}
+	return n
+}
+
+// replicatedKeys counts the keys whose replicas could differ.
+func replicatedKeys(r *scenarios.Run) int {
+	keys := map[string]bool{}
+	if c := of(r.Cluster); c.N > 1 {
+		for v := range c.written { // order-free: a set
+			keys[v.key] = true
+		}
+	}
+	return len(keys)
 }

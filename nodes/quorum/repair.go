@@ -47,7 +47,9 @@ func (s *server) repair(p *sim.Proc) {
 	for {
 		p.Sleep(r.Duration(s.Repair/2, s.Repair*3/2))
 		s.collect(p)
-		s.compare(p, sim.Pick(r, kit.Without(s.names, []string{s.name})), Part{})
+		if others := kit.Without(s.names, []string{s.name}); len(others) > 0 {
+			s.compare(p, sim.Pick(r, others), Part{})
+		}
 	}
 }
 

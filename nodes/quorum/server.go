@@ -13,12 +13,13 @@ import (
 // server is a replica for a part of the keys, and a coordinator for all of them.
 type server struct {
 	*cluster
-	name    string
-	cells   map[string]Cell
-	hints   map[string]map[string]hint // by replica and key
-	journal *kit.Journal[change]
-	down    map[string]time.Duration // until when a replica that did not answer is not asked
-	random  *sim.Rand                // for delays
+	name     string
+	cells    map[string]Cell
+	hints    map[string]map[string]hint // by replica and key
+	journal  *kit.Journal[change]
+	unsynced map[string]int           // by key: number of writes that wait for the disk
+	down     map[string]time.Duration // until when a replica that did not answer is not asked
+	random   *sim.Rand                // for delays
 }
 
 // hint is a write that a replica has missed.
@@ -37,7 +38,7 @@ type change struct {
 func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		s := &server{cluster: c, name: name, cells: map[string]Cell{}, hints: map[string]map[string]hint{}, down: map[string]time.Duration{}}
-		c.servers[name], s.random = s, p.Rand("delays")
+		c.servers[name], s.random, s.unsynced = s, p.Rand("delays"), map[string]int{}
 		s.journal = kit.OpenJournal(p, "journal", func(r change) { s.replay(p, r) })
 		p.Show(func() []sim.Field { return kit.Fields("keys", len(s.cells), "hints", s.hinted()) })
 		p.Serve(s.serve)
@@ -73,6 +74,9 @@ func (s *server) write(p *sim.Proc, m Write) {
 	if m.For == "" {
 		merged := merge(s.Merge, s.cells[m.Key], m.Cell)
 		if merged.sum() == s.cells[m.Key].sum() {
+			if s.unsynced[m.Key] > 0 && !s.AcknowledgesFromMemory {
+				s.journal.Sync(p)
+			}
 			return
 		}
 		s.stores(p, m.Key, merged.newest())
@@ -81,7 +85,9 @@ func (s *server) write(p *sim.Proc, m Write) {
 	r := change(m)
 	s.replay(p, r)
 	s.journal.Append(r)
+	s.unsynced[m.Key]++
 	s.journal.Sync(p)
+	s.unsynced[m.Key]--
 }
 
 func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
@@ -106,6 +112,7 @@ func (s *server) handle(p *sim.Proc, body any) (any, error) {
 	case Write:
 		s.delay(p, true)
 		s.write(p, m)
+		s.acknowledges(s.name, m)
 		s.delay(p, false)
 		return true, nil
 	case Compare:
@@ -133,12 +140,14 @@ func ask[T any](p *sim.Proc, s *server, to string, body any) (answer T, err erro
 func (s *server) put(p *sim.Proc, m Put) error {
 	m.Time, m.By = p.Now().UnixNano(), s.name
 	s.written[version{m.Key, m.Value}] = m.Time
+	defer s.follow(m)()
+	taken := substitutes{}
 	g, w := sim.NewGroup[bool](p), Write{Key: m.Key, Cell: Cell{m.Version}}
 	for _, replica := range s.replicas(m.Key) {
 		g.Go("write "+replica, func(p *sim.Proc) (bool, error) {
 			ok, err := ask[bool](p, s, replica, w)
 			if err != nil && s.Handoff > 0 {
-				ok, err = s.hint(p, replica, w, err)
+				ok, err = s.hint(p, replica, w, taken, err)
 			}
 			return ok, err
 		})
@@ -152,10 +161,12 @@ func (s *server) put(p *sim.Proc, m Put) error {
 
 // hint keeps a write for a replica that did not answer. In a sloppy quorum, the next server on the ring takes
 // it and counts as a replica (Dynamo, section 4.6). Otherwise the coordinator keeps it, and it does not count.
-func (s *server) hint(p *sim.Proc, replica string, w Write, failed error) (bool, error) {
+func (s *server) hint(p *sim.Proc, replica string, w Write, taken substitutes, failed error) (bool, error) {
 	w.For = replica
 	if s.Sloppy {
-		return instead[bool](p, s, w.Key, w, failed)
+		if _, err := instead[bool](p, s, w.Key, w, taken, failed); err == nil {
+			return true, nil
+		}
 	}
 	s.write(p, w)
 	if s.CountsHints {
@@ -164,9 +175,17 @@ func (s *server) hint(p *sim.Proc, replica string, w Write, failed error) (bool,
 	return false, failed
 }
 
-// instead asks the servers that follow the replicas on the ring, until one answers.
-func instead[T any](p *sim.Proc, s *server, key string, body any, failed error) (answer T, err error) {
+// substitutes are the servers that one request has asked in place of a replica.
+type substitutes map[string]bool
+
+// instead asks the servers that follow the replicas on the ring, until one answers. Each stands in for one replica
+// at most, so that a quorum consists of different servers.
+func instead[T any](p *sim.Proc, s *server, key string, body any, taken substitutes, failed error) (answer T, err error) {
 	for _, next := range s.place(key, len(s.names))[s.N:] {
+		if taken[next] && !s.SharesSubstitute {
+			continue
+		}
+		taken[next] = true
 		if answer, err = ask[T](p, s, next, body); err == nil {
 			return answer, nil
 		}
@@ -181,12 +200,12 @@ func (s *server) get(p *sim.Proc, key string) (Cell, error) {
 	var done sim.Cond
 	finished := false
 	p.Go("read", func(p *sim.Proc) {
-		g, cells := sim.NewGroup[bool](p), map[string]Cell{}
+		g, cells, taken := sim.NewGroup[bool](p), map[string]Cell{}, substitutes{}
 		for _, replica := range s.replicas(key) {
 			g.Go("read "+replica, func(p *sim.Proc) (bool, error) {
 				cell, err := ask[Cell](p, s, replica, Read{key})
 				if err != nil && s.Sloppy {
-					cell, err = instead[Cell](p, s, key, Read{key}, err)
+					cell, err = instead[Cell](p, s, key, Read{key}, taken, err)
 				}
 				if err == nil {
 					cells[replica] = cell

@@ -3,6 +3,7 @@ package quorum
 import (
 	"embed"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -18,18 +19,27 @@ var files embed.FS
 
 // System is a store with quorums.
 var System = &scenarios.System{
-	Name:      "quorum",
-	Doc:       scenarios.DocText(files),
-	Nodes:     5,
-	Knobs:     kit.Knobs[settings](),
-	Validate:  sound,
-	Workloads: []string{"register", "set"},
-	Kinds:     []workload.Kind{{Name: "rows", Help: "reads, writes and deletions of registers", Model: "register", Next: rows, Last: "read"}},
+	Name:             "quorum",
+	Doc:              scenarios.DocText(files),
+	Nodes:            5,
+	Knobs:            kit.Knobs[settings](),
+	Validate:         sound,
+	ValidateWorkload: suits,
+	Workloads:        []string{"register", "set"},
+	Kinds:            []workload.Kind{{Name: "rows", Help: "reads, writes and deletions of registers", Model: "register", Next: rows, Last: "read"}},
 	Checks: []scenarios.Check{
-		{Name: "reads-last-write", Claim: "a read returns the last acknowledged write, or a newer one", Judge: readsLastWrite},
+		{Name: "reads-last-write", Claim: "a read returns the last acknowledged write, or a newer one", Judge: readsLastWrite,
+			Chance: "read after an acknowledged write", Count: readsAfterWrites,
+			Watch: func(r *scenarios.Run) { of(r.Cluster).wantsOverlap = true }},
 		{Name: "acknowledged-writes", Claim: "no acknowledged element of a set is lost", Judge: keepsElements,
-			Lost: func(r *scenarios.Run) (int, bool) { lost, added := lostElements(r); return len(lost), added > 0 }},
-		{Name: "convergence", Claim: "at the end, all replicas of a key have the same data", Judge: converged, AtEnd: true},
+			Chance: "acknowledged element", Count: kit.Succeeded("add"),
+			Applies: func(r *scenarios.Run) bool { return r.Workload.Model() == "set" },
+			Lost:    func(r *scenarios.Run) (int, bool) { lost, added := lostElements(r); return len(lost), added > 0 }},
+		{Name: "convergence", Claim: "at the end, all replicas of a key have the same data", Judge: converged, AtEnd: true,
+			Chance: "written key with several replicas", Count: replicatedKeys},
+		{Name: "write-quorum", Claim: "W different servers have stored each acknowledged write",
+			Chance: "acknowledged write",
+			Judge:  func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).copies.verdict }},
 	},
 	Mutants:   kit.Mutants[mutants](),
 	Scenarios: files,
@@ -62,8 +72,11 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	CountsHints        bool `breaks:"Q1: a hint that the coordinator keeps counts as a replica" scenario:"two-replicas" check:"reads-last-write" seeds:"20"`
-	RepairsWithNewTime bool `breaks:"Q1: a hint or a repair is sent with the current time, so it replaces newer writes" scenario:"crashes" check:"reads-last-write" seeds:"20"`
+	CountsHints            bool `breaks:"Q1: a hint that the coordinator keeps counts as a replica" scenario:"two-replicas" check:"reads-last-write" seeds:"20"`
+	AcknowledgesFromMemory bool `breaks:"Q1: a replica acknowledges a write at once if its memory has a newer value, which is not synced yet" scenario:"power-loss" check:"reads-last-write" seeds:"20"`
+	ForgetsOwnWrites       bool `breaks:"Q2: after a stale read, a client's vector clock covers an addition of its own that the new set lacks" scenario:"carts-stale" check:"acknowledged-writes" seeds:"20" knobs:"merge=siblings r=1 w=1"`
+	SharesSubstitute       bool `breaks:"Q4: one server stands in for several replicas, and counts once for each" scenario:"sloppy-alone" check:"write-quorum" seeds:"3" knobs:"sloppy=true"`
+	RepairsWithNewTime     bool `breaks:"Q1: a hint or a repair is sent with the current time, so it replaces newer writes" scenario:"crashes" check:"reads-last-write" seeds:"20"`
 }
 
 // counts become the measures of a run.
@@ -78,17 +91,21 @@ type cluster struct {
 	*scenarios.Cluster
 	settings
 	mutants
+	copies
 	names   []string
 	place   kit.Placement
 	counts  counts
 	clients int
 	servers map[string]*server // seen from outside
 	written map[version]int64  // the timestamps of all writes, seen from outside
+
+	wantsOverlap bool // the scenario checks reads-last-write, so a write that only substitutes have breaks a rule
 }
 
 func assemble(sc *scenarios.Cluster, s settings) *cluster {
 	names := sc.Servers()
 	c := &cluster{Cluster: sc, settings: s, names: names, place: kit.Ring(names, 64), servers: map[string]*server{}, written: map[version]int64{}}
+	c.copies = copies{holders: map[writeID][]string{}, verdict: ok}
 	for _, name := range names {
 		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})
 	}
@@ -113,6 +130,13 @@ func sound(v scenarios.Values, nodes int) error {
 	return nil
 }
 
+func suits(v scenarios.Values, kind string) error {
+	var wrong scenarios.Contradictions
+	wrong.If(v.String("merge") == "union" && kind != "set", "merge",
+		"union needs the workload set, not %s: see quorum/carts-union", kind)
+	return wrong.Err()
+}
+
 func rows(c *workload.Client) workload.Op {
 	op := workload.Find("register").Next(c)
 	if op.Name == "write" && c.Rand.Bool(0.3) {
@@ -127,11 +151,13 @@ type session struct {
 	*kit.Route
 	name   string
 	writes uint64
+	own    map[string]Version // with merge=siblings: its last acknowledged write of each key
 }
 
 func (c *cluster) connect(p *sim.Proc) *session {
 	c.clients++
-	return &session{cluster: c, name: fmt.Sprintf("client %d", c.clients), Route: kit.NewRoute(c.names, c.clients)}
+	name := fmt.Sprintf("client %d", c.clients)
+	return &session{cluster: c, name: name, Route: kit.NewRoute(c.names, c.clients), own: map[string]Version{}}
 }
 
 // Do implements [workload.Session].
@@ -148,6 +174,9 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	case op.Name == "read":
 		return seen.newest().Value, checker.OutcomeOK
 	case op.Name == "add":
+		if own := s.own[op.Key]; !seen.clock().includes(own.Clock) && !s.ForgetsOwnWrites {
+			seen = append(slices.Clip(seen), own) // the read was stale, and the next clock will cover this write
+		}
 		op.Input = checker.List(append(seen.elements(), op.Input)...)
 	}
 	s.writes++
@@ -156,5 +185,8 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		v.Clock = seen.clock().join(Clock{s.name: s.writes})
 	}
 	_, err = kit.Along[bool](p, s.Route, Put{op.Key, v}, max(began+timeout-p.Elapsed(), time.Millisecond)) // it can have been paused
+	if err == nil && s.Merge == "siblings" {
+		s.own[op.Key] = v
+	}
 	return checker.Nil, record.OutcomeOf(err)
 }
