@@ -292,7 +292,7 @@ func (o *Oracle) lead(p *sim.Proc, name string, now *View) {
 			return
 		}
 	}
-	if o.committed.Length > 0 {
+	if len(o.leaders) > 0 && o.committed.Length > 0 {
 		o.chances.elections++
 	}
 	// A server can win an old epoch when later ones have begun, if the votes took long to arrive.
