@@ -41,9 +41,9 @@ func TestFormerScenariosAndMutants(t *testing.T) {
 	}
 }
 
-// A seed gives another run than with 89b856e, so the failure needs a few.
+// A seed gives another run than with 89b856e, and few seeds hit a shrunk failure.
 func TestFormerShrunkRunStillFails(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range uint64(300) {
 		if _, r := runFormer(t, "testdata/shrunk-by-89b856e.yml", scenarios.Options{Seed: seed + 1}); r.Failed(atMostOnce) {
 			return
 		}

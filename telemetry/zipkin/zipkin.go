@@ -82,7 +82,6 @@ func (f *File) span(s *record.Span) span {
 	for _, a := range described.Attributes {
 		to.Tags[string(a.Key)] = a.Value.Emit()
 	}
-	to.Tags["service.instance.id"] = f.run.Resource(s.Node).Instance
 	if s.Error != "" {
 		to.Tags["error"] = s.Error
 	}
