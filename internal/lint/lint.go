@@ -98,7 +98,7 @@ func load(fsys fs.FS, imports types.Importer) (*repo, error) {
 		switch {
 		case err != nil:
 			return err
-		case d.Name() == ".git" && d.IsDir(), d.Name() == "testdata":
+		case d.Name() == ".git" && d.IsDir(), d.Name() == "testdata", d.Name() == "node_modules":
 			return fs.SkipDir
 		case d.IsDir():
 			if _, err := fs.Stat(fsys, path.Join(p, "go.mod")); err == nil && p != "." {
