@@ -120,7 +120,7 @@ func TestNightly(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, line, found := strings.Cut(string(text), "go tool orrery ")
+	_, line, found := strings.Cut(string(text), "$ORRERY ")
 	line, _, _ = strings.Cut(line, " ||")
 	line = strings.NewReplacer(`"$scenario"`, "echo/calm", `"$first-$((first + SEEDS - 1))"`, "7-8").Replace(line)
 	if code, out, errs := orrery(strings.Fields(line)...); !found || code != 0 || !strings.Contains(out, "\n  2 ok\n") {

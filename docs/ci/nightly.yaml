@@ -16,20 +16,22 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     env:
-      SCENARIOS: shop.yaml lock/storm
+      ORRERY: orrery # for a system of your own: go run ./lock/cmd
+      SCENARIOS: shop.yaml store.yaml
       SEEDS: 1000
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
+      - run: go install github.com/orrery-sim/orrery/cmd/orrery@latest # this leaves your go.mod alone
 
       - name: Run new seeds
         run: |
           first=$((GITHUB_RUN_NUMBER * SEEDS))
           failed=0
           for scenario in $SCENARIOS; do
-            go tool orrery sweep "$scenario" --seeds "$first-$((first + SEEDS - 1))" --save || failed=1
+            $ORRERY sweep "$scenario" --seeds "$first-$((first + SEEDS - 1))" --save || failed=1
           done
           exit "$failed"
 
