@@ -80,6 +80,7 @@ system: raft
 workload: {kind: register, clients: 4}
 faults:
   - at 5s for 5s: isolate leader
+objectives: [p(95) < 1s for read during faults]
 run: 20s`
 	if _, err := p.parse(example); err != nil {
 		p.t.Error(err)
@@ -89,6 +90,15 @@ run: 20s`
 	p.say("Instead of naming a [system](systems.md), it can describe an [application](application.md) or a [program](program.md).")
 	p.say("[Faults](faults.md), [storms](storms.md) and [checks](checks.md) have pages of their own.")
 	p.fields("")
+	p.say("## objectives")
+	p.verbatim("METRIC < LIMIT [for OPERATION, KEY or CLIENT] [during PART]")
+	var metrics [][]string
+	for _, m := range scenarios.Metrics {
+		metrics = append(metrics, []string{m.Name, m.Help})
+	}
+	p.table("metric | meaning", metrics)
+	p.say("The comparison can also be `<=`, `=`, `>=` or `>`.")
+	p.say("A part of the run is `calm` (before the first fault), `faults`, `after`, or a range such as `5s-10s`.")
 	p.say("## Kinds of workloads\n\nSome systems add their own.")
 	p.topic("kind | operations", workloadTopic())
 }
@@ -286,7 +296,7 @@ func (p *manualPage) exitCodes() {
 	meanings := map[sim.Status]string{
 		sim.OK:       "The run ended as its scenario expects, or the command did its work.",
 		sim.Violated: "A check failed, or a run that should fail ended as ok.",
-		sim.Unknown:  "There is no verdict, for example after an interrupt or at a limit of the checker. This is no pass.",
+		sim.Unknown:  "No verdict, and no pass: the checks tested nothing or reached a limit, or the run was interrupted.",
 		sim.Stuck:    "Clients wait for ever, time does not advance, or a process never yields.",
 		sim.Crashed:  "Simulated code panicked.",
 	}

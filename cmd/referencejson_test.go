@@ -39,9 +39,23 @@ var printedTypes = map[string]reflect.Type{
 
 // ownEncodings are the keys of the types that have a method MarshalJSON.
 var ownEncodings = map[reflect.Type][][]string{
+	reflect.TypeFor[checker.Operation](): {
+		{"client", "number or string", ""},
+		{"op", "string", "such as read"},
+		{"key", "string, optional", ""},
+		{"input", "any value, optional", ""},
+		{"output", "any value, optional", ""},
+		{"call", "number", "the time of the call; nanoseconds in a simulated run"},
+		{"return", "number, optional", "the time of the answer"},
+		{"outcome", "string", "ok, failed or unknown"},
+		{"node", "string, optional", "the server that was asked"},
+		{"error", "string, optional", ""},
+		{"call_event", "number, optional", "the number of the event in a simulated run"},
+		{"return_event", "number, optional", "the same for the answer"},
+	},
 	reflect.TypeFor[checker.Violation](): {
 		{"key", "string", "the key whose operations contradict each other"},
-		{"operation", "object", "the offending operation: its index, and its fields as in a history in JSON lines"},
+		{"operation", "object", "the offending operation: index, and the keys of an [Operation](#checkeroperation)"},
 		{"why", "string", "the contradiction in a sentence"},
 		{"could", "list, optional", "the answers that would have been correct"},
 		{"contradicts", "list of object", "the operations that it contradicts, in the same form"},

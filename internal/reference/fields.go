@@ -100,6 +100,8 @@ var Fields = []Field{
 	{"workload.stages.to", "the same rate", "operations per second at its end"},
 
 	{"storm.budget", Required, "what the system claims to survive; a storm does nothing that the budget leaves out"},
+	{"storm.dense", "false", "adds several short faults a second, and lets the seed vary the world"},
+	{"storm.vary", "all", "with dense: a list of the parts of the world that the seed draws"},
 	{"storm.families", "all within the budget", "a list of families of faults, such as [partition, crash]"},
 	{"storm.roles", "all", "a list of the roles that faults can select, such as [leader]"},
 	{"storm.faults", span(faults.DefaultStorm.MinFaults, faults.DefaultStorm.MaxFaults), "the number of faults, or a range"},
