@@ -482,13 +482,6 @@ func TestFullDisk(t *testing.T) {
 
 // TestControlCharacters escapes everything that could control a terminal.
 func TestControlCharacters(t *testing.T) {
-	for text, want := range map[string]string{
-		"é\t→\n": "é\t→\n", "\x1b[31m": `\x1b[31m`, "a\rb\a": `a\rb\a`, "\u009b\u202e": `\u009b\u202e`, "\xe2": "\xe2", "\xe2\x00": "\xe2\\x00", "\ufffd\x00": "\ufffd\\x00",
-	} {
-		if got := escaped(text); got != want {
-			t.Errorf("%q becomes %q, expected %q", text, got, want)
-		}
-	}
 	path := filepath.Join(t.TempDir(), "red.yaml")
 	text := "scenario: red\nshows: \"\\e[31mred\"\nsystem: echo\nrun: 1s\nexpect: violated\n"
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {

@@ -132,7 +132,7 @@ func expectedValue(f *pflag.Flag) string {
 
 // indented formats an error of several lines for printing after "orrery: ".
 func indented(err error) string {
-	return strings.ReplaceAll(escaped(err.Error()+nearestFile(err)), "\n", "\n  ")
+	return strings.ReplaceAll(err.Error()+nearestFile(err), "\n", "\n  ")
 }
 
 // nearestFile suggests another name for a file that does not exist.

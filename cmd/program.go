@@ -14,12 +14,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime/debug"
-	"strconv"
 	"strings"
 	"syscall"
-	"unicode"
-	"unicode/utf8"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/internal/vet"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -57,6 +55,7 @@ func (e exit) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
 
 // execute runs one command line and returns the exit code.
 func (p program) execute(ctx context.Context, args []string, out, errs io.Writer) (status int) {
+	out, errs = escape.NewWriter(out), escape.NewWriter(errs)
 	defer reportPanic(errs, &status)
 	stdout := &checkedWriter{Writer: out}
 	root := p.command(stdout)
@@ -82,39 +81,19 @@ func (p program) execute(ctx context.Context, args []string, out, errs io.Writer
 }
 
 // checkedWriter is the standard output of a command. It remembers the first error, so that
-// a full disk is noticed wherever a command prints, and escapes control characters.
+// a full disk is noticed wherever a command prints.
 type checkedWriter struct {
 	io.Writer
 	err error
 }
 
 func (w *checkedWriter) Write(b []byte) (int, error) {
-	_, err := io.WriteString(w.Writer, escaped(string(b)))
+	_, err := w.Writer.Write(b)
 	if err != nil {
 		w.err = cmp.Or(w.err, err)
 		return 0, err
 	}
 	return len(b), nil
-}
-
-// escaped replaces the control characters of a text, which could come from a scenario file
-// and confuse a terminal.
-func escaped(text string) string {
-	isControl := func(r rune) bool { return r != '\n' && r != '\t' && unicode.In(r, unicode.Cc, unicode.Cf) }
-	if !strings.ContainsFunc(text, isControl) {
-		return text
-	}
-	var b strings.Builder
-	for len(text) > 0 {
-		r, size := utf8.DecodeRuneInString(text)
-		if isControl(r) {
-			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
-		} else {
-			b.WriteString(text[:size])
-		}
-		text = text[size:]
-	}
-	return b.String()
 }
 
 // renamed replaces "orrery" in the commands of a text by the way in which this program

@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	engine "github.com/orrery-sim/orrery/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
@@ -286,13 +287,13 @@ func newProgress(out io.Writer, total uint64) *progress {
 	now := time.Now()
 	p := &progress{errs: out, total: total, started: now, shown: now}
 	if isTerminal(out) {
-		p.out = out
+		p.out = escape.Raw(out)
 	}
 	return p
 }
 
 func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
+	f, ok := escape.Raw(w).(*os.File)
 	if !ok {
 		return false
 	}
@@ -331,7 +332,7 @@ func (p *progress) update(done uint64, found string) {
 // Write prints a note in place of the line.
 func (p *progress) Write(note []byte) (int, error) {
 	p.end()
-	_, err := io.WriteString(p.errs, escaped(string(note)))
+	_, err := p.errs.Write(note)
 	return len(note), err
 }
 
@@ -353,7 +354,7 @@ func (p *progress) status(text func() string) {
 		return
 	}
 	p.shown = time.Now()
-	fmt.Fprint(p.out, "\r\x1b[K"+text())
+	fmt.Fprint(p.out, "\r\x1b[K"+escape.Line(text()))
 }
 
 func (p *progress) end() {

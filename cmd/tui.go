@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/draw"
@@ -129,7 +130,7 @@ func terminal(c *cobra.Command) error {
 	const hint = "\nhint: orrery run prints a report instead"
 	for i, stream := range []any{c.OutOrStdout(), c.InOrStdin()} {
 		if w, ok := stream.(*checkedWriter); ok {
-			stream = w.Writer
+			stream = escape.Raw(w.Writer)
 		}
 		if f, ok := stream.(*os.File); !ok || !term.IsTerminal(f.Fd()) {
 			return fmt.Errorf("the player needs a terminal, but standard %s is none%s", []string{"output", "input"}[i], hint)

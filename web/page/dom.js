@@ -1,12 +1,16 @@
 // Elements are made here, and nowhere from text: what comes from a link or a file is never read as HTML.
 
+/** visible escapes control characters, and those that would turn the direction of the text behind them. */
+export const visible = text => text.replace(/(?![\n\t])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu,
+  c => '\\u' + c.charCodeAt(0).toString(16).padStart(4, '0'));
+
 function make(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === false || value == null) continue;
     if (name.startsWith('on')) element[name] = value;
     else element.setAttribute(name, value === true ? '' : value);
   }
-  element.append(...children.flat().filter(c => c != null));
+  element.append(...children.flat().filter(c => c != null).map(c => typeof c === 'string' ? visible(c) : c));
   return element;
 }
 

@@ -1,5 +1,5 @@
 // The text beside the picture: the scenario and its settings, what people have changed, and the story.
-import { $, h } from './dom.js';
+import { $, h, visible } from './dom.js';
 import { Engine } from './engine.js';
 import { find, format, same, sound } from './link.js';
 
@@ -23,7 +23,7 @@ export class Story {
     const pick = h('select', { 'aria-label': 'Scenario', onchange: e => this.change({ run: e.target.value, seed: find(this.catalog, e.target.value).scenario.seed ?? '1' }) },
       this.catalog.systems.map(s => h('optgroup', { label: s.name }, options(s.scenarios.map(x => [x.name, title(x.name.split('/')[1])]), ask.run))));
     $('title').replaceChildren(this.alone ? title(scenario.name.split('/')[1]) : pick);
-    $('shows').textContent = scenario.shows;
+    $('shows').textContent = visible(scenario.shows ?? '');
     $('settings').replaceChildren(...this.alone ? this.#fixed() : this.#settings(system, scenario));
     $('changes').replaceChildren(...(ask.faults ?? []).map((fault, i) => h('li', {}, `Your change: ${fault}. `,
       !this.alone && h('button', { onclick: () => this.change({ ...ask, faults: ask.faults.filter((_, k) => k !== i) }) }, 'Undo') || null)));
