@@ -89,10 +89,30 @@ type tally struct {
 	ended bool
 }
 
-// end stops counting.
+func (p *Plan) beginTally(a *actionRun, fault string) *tally {
+	t := &tally{actionRun: a, fault: fault, since: p.world.Now(), count: a.entry.affects.watch(a)}
+	if strings.HasPrefix(a.action.Name, "load") {
+		before := arrivals(p.world)
+		t.count = func() (Met, string) { return Met{arrivals(p.world) - before, messages.what}, "" }
+	}
+	p.tallies = append(p.tallies, t)
+	return t
+}
+
+func arrivals(w *sim.World) (sum uint64) {
+	for _, n := range w.Nodes() {
+		sum += n.Usage(sim.Arrival).Count
+	}
+	return sum
+}
+
+// end stops counting, and returns what the log says of the action's subject.
 func (t *tally) end() (met Met, idle string) {
 	met, idle = t.count()
 	t.count, t.ended = func() (Met, string) { return met, idle }, true
+	if t.entry.affects == nil {
+		return Met{}, ""
+	}
 	return met, idle
 }
 

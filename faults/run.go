@@ -214,8 +214,7 @@ func (r *faultRun) apply(found *resolved, s *scope, then func(done bool)) {
 		return
 	}
 	p.record(LogEntry{Fault: r.line, Text: text})
-	t := &tally{actionRun: a, fault: r.line, since: r.now(), count: found.entry.affects.watch(a)}
-	p.tallies = append(p.tallies, t)
+	t := p.beginTally(a, r.line)
 	if undo != nil {
 		s.text = text
 		p.active = append(p.active, &activeEffect{

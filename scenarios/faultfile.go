@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"regexp"
@@ -31,6 +32,9 @@ func ReadFaults(path string) (*FaultFile, error) {
 	text, err := textfile.Read(path)
 	if err != nil {
 		return nil, err
+	}
+	if len(bytes.TrimSpace(text)) == 0 { // as a failed export leaves it
+		return nil, fmt.Errorf("%s:1:1: the file is empty, %s, or a comment if there is none", path, expectedFault)
 	}
 	if !chaosmesh.Is(text) {
 		return readLines(path, text)

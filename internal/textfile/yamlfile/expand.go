@@ -81,7 +81,8 @@ func (e *expander) checkKeys(n *yaml.Node) error {
 		key := n.Content[i]
 		first, _ := utf8.DecodeRuneInString(strings.TrimPrefix(key.Value, "-"))
 		last, _ := utf8.DecodeLastRuneInString(key.Value)
-		if name := textfile.FirstInvisible(string(first) + string(last)); name != "" && key.Style == 0 {
+		_, afterColon, _ := strings.Cut(key.Value, ":") // in {a: 1}, it joins the value to the key
+		if name := textfile.FirstInvisible(string(first) + string(last) + afterColon); name != "" && key.Style == 0 {
 			return e.fail(key, "the key %q has %s", key.Value, name)
 		}
 	}

@@ -125,6 +125,10 @@ func syntaxError(file string, text []byte, err error) error {
 	for line := range strings.Lines(string(text)) {
 		number++
 		rest := strings.TrimLeft(line, " -")
+		if number <= e.Line && (strings.HasPrefix(line, "```") || strings.HasPrefix(line, "//")) {
+			e.Line, e.Text = number, "a fence of Markdown or a comment with //, which YAML and JSON do not have"
+			break
+		}
 		suspect := namesTab && number >= e.Line || number == e.Line && strings.Contains(e.Text, "cannot start any token")
 		if suspect && strings.HasPrefix(rest, "\t") {
 			e.Line, e.Column, e.Text = number, len(line)-len(rest)+1, "a tab in the indentation, expected spaces"

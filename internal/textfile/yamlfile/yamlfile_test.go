@@ -35,6 +35,8 @@ var cases = []struct{ text, want string }{
 	{"apiVersion: v1\nkind: PodList\nitems: [{a: 1}]", "(a 1 kind Pod apiVersion v1)"},
 	{"a: &x [*x]", "f:1:8: the alias *x is part of its own anchor"},
 	{"a: 1\nb: *x", "f:2:4: the alias *x has no anchor &x above it"},
+	{"{a:\u00a01}", `f:1:2: the key "a:\u00a01" has a no-break space (U+00A0)`},
+	{"```yaml\na: 1", "f:1:1: a fence of Markdown or a comment with //, which YAML and JSON do not have"},
 	{"<<: 1", "f:1:5: << needs a mapping or a list of mappings, such as <<: *defaults"},
 	{"a:\n\tb: 1", "f:2:1: a tab in the indentation, expected spaces"},
 	{"a:\n  b: 1\n\tc: 1", "f:3:1: a tab in the indentation, expected spaces"},
