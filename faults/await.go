@@ -60,6 +60,10 @@ func (w *watcher) Event(e *sim.Event) {
 		w.notify(occurrence{node: e.Node, peer: e.Peer, verb: receives, name: messageName(e.Body)})
 	case sim.KindBoot:
 		w.notify(occurrence{node: e.Node, verb: boots})
+	case sim.KindSpanEnd:
+		if w.storm != nil && e.Field("outcome") == "ok" {
+			w.storm.served()
+		}
 	}
 }
 

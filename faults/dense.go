@@ -23,10 +23,17 @@ type denseStorm struct {
 	aimed         float64       // the share of them that follows a moment
 	brief         float64       // the share of them that lasts less than a tenth of longest
 	longest       time.Duration // of an interruption
+	patience      int           // interruptions in a row without a successful operation, before the storm rests
 	background    []*Family     // of the sparse storm underneath
 
 	aim
 	agenda []appointment // sorted by time
+
+	// A system that never recovers has no new data to lose, so there are times without new interruptions.
+	hasServed  bool          // without any recorded operation, the storm cannot see a recovery
+	unanswered int           // interruptions since the last successful operation
+	restUntil  time.Duration // or until an operation succeeds
+	quietUntil time.Duration // so that a planned series of faults can unfold
 }
 
 // appointment is something that the storm does after the first event from a time on.
@@ -75,10 +82,14 @@ func (d *denseStorm) drawCharacter() {
 	for n := sim.Pick(d.rand, []int{2, 4, 12}); n > 0 && len(allowed) > 0; n-- {
 		d.interruptions = append(d.interruptions, sim.Pick(d.rand, allowed))
 	}
-	d.rate = sim.Pick(d.rand, []float64{2, 3, 6})
+	d.rate = sim.Pick(d.rand, []float64{2, 4, 8})
 	d.aimed = sim.Pick(d.rand, []float64{0.4, 0.8})
 	d.brief = sim.Pick(d.rand, []float64{0.3, 0.6, 0.9})
 	d.longest = d.MaxDuration >> d.rand.IntN(2)
+	d.patience = sim.Pick(d.rand, []int{2, 4, maxFaults})
+	if now := d.world.Now(); d.rand.Bool(0.75) { // the other seeds also disturb the first start
+		d.restUntil = now + (d.end-now)/8
+	}
 	d.aim = aim{salt: d.rand.Uint64(), oneIn: sim.Pick(d.rand, []uint64{1, 3, 8}), last: map[uint64]time.Duration{}}
 }
 
@@ -93,6 +104,9 @@ func (d *denseStorm) appoint(at time.Duration, do func()) {
 	}
 	d.agenda = slices.Insert(d.agenda, i, appointment{at, do})
 }
+
+// served notes that an operation of a client has succeeded.
+func (d *denseStorm) served() { d.hasServed, d.unanswered, d.restUntil = true, 0, 0 }
 
 func (d *denseStorm) afterEvent() {
 	for now := d.world.Now(); len(d.agenda) > 0 && d.agenda[0].at <= now && now < d.end; {
@@ -129,7 +143,7 @@ func (d *denseStorm) victim() string {
 
 // interrupt adds one of the seed's interruptions around a node, if one has a target and fits the budget.
 func (d *denseStorm) interrupt(o occurrence, when When) {
-	if !d.known[o.node] || !d.world.Lookup(o.node).Up() {
+	if d.world.Now() < max(d.quietUntil, d.restUntil) || !d.known[o.node] || !d.world.Lookup(o.node).Up() {
 		return
 	}
 	const tries = 3
@@ -137,10 +151,16 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 		x := sim.Pick(d.rand, d.interruptions)
 		step, uses := x.draw(d, o)
 		when.For = d.logUniform(d.longest/10, d.longest)
-		if d.rand.Bool(d.brief) {
+		if x.shortest < timeout && d.rand.Bool(d.brief) {
 			when.For = d.logUniform(min(x.shortest, d.longest/10), d.longest/10)
 		}
 		if step != nil && d.inject(Fault{When: when, Step: step}, uses) {
+			if x.sequel != nil {
+				x.sequel(d, o, d.drawn[len(d.drawn)-1].fault)
+			}
+			if d.unanswered++; d.unanswered >= d.patience && d.hasServed {
+				d.restUntil = d.world.Now() + d.MaxDuration
+			}
 			return
 		}
 	}

@@ -13,6 +13,7 @@ type interruption struct {
 	shortest time.Duration
 	allowed  func(d *drawer) bool
 	draw     aimer
+	sequel   func(d *denseStorm, o occurrence, f Fault) // plans what follows the fault; may be nil
 }
 
 // aimer returns a fault around an occurrence, or nil if it would have nothing to affect.
@@ -20,28 +21,30 @@ type aimer func(d *denseStorm, o occurrence) (Step, usage)
 
 // A server loses its memory in the shortest crash, but links and disks need time to meet something.
 const (
-	blink  = time.Millisecond
-	awhile = 50 * time.Millisecond
+	blink   = time.Millisecond
+	awhile  = 50 * time.Millisecond
+	timeout = time.Second // others must notice the fault, so it is never brief
 )
 
 // interruptions are all kinds. A kind that is listed twice is twice as likely.
 var interruptions = []interruption{
-	{"crash", blink, mayTakeDown, stopNode("crash")},
-	{"crash", blink, mayTakeDown, stopNode("crash")},
-	{"crash", blink, mayTakeDown, stopNode("kill")},
-	{"crash", blink, mayIsolate, atPeer(stopNode("crash"))},
-	{"power", blink, mayLosePower, losePower},
-	{"pause", awhile, mayTakeDown, stopNode("pause")},
-	{"partition", awhile, mayIsolate, stopNode("isolate")},
-	{"partition", awhile, mayIsolate, splitOffPair},
-	{"partition", awhile, mayIsolate, blockOutgoing("cut")},
-	{"partition", awhile, mayIsolate, blockPeer("cut", "<->")},
-	{"pause", awhile, mayIsolate, blockPeer("hold", "->")},
-	{"pause", awhile, mayIsolate, blockOutgoing("hold")},
-	{"pause", awhile, mayIsolate, holdIncoming},
-	{"client", awhile, hasClients, blockClient},
-	{"slow", awhile, maySlow, stallDisk},
-	{"disk", awhile, mayFailDisks, failDisk},
+	{"crash", blink, mayTakeDown, stopNode("crash"), nil},
+	{"crash", blink, mayTakeDown, stopNode("crash"), nil},
+	{"crash", blink, mayTakeDown, stopNode("kill"), nil},
+	{"crash", blink, mayIsolate, atPeer(stopNode("crash")), nil},
+	{"power", blink, mayLosePower, losePower, nil},
+	{"pause", awhile, mayTakeDown, stopNode("pause"), nil},
+	{"partition", awhile, mayIsolate, stopNode("isolate"), nil},
+	{"partition", awhile, mayIsolate, splitOffPair, nil},
+	{"partition", awhile, mayIsolate, blockOutgoing("cut"), nil},
+	{"partition", awhile, mayIsolate, blockPeer("cut", "<->"), nil},
+	{"pause", awhile, mayIsolate, blockPeer("hold", "->"), nil},
+	{"pause", awhile, mayIsolate, blockOutgoing("hold"), nil},
+	{"pause", awhile, mayIsolate, holdIncoming, nil},
+	{"client", awhile, hasClients, blockClient, nil},
+	{"slow", awhile, maySlow, stallDisk, nil},
+	{"disk", awhile, mayFailDisks, failDisk, crashAfter},
+	{"partition", timeout, mayShift, holdMinority, shiftMajority},
 }
 
 func outOf(names ...string) usage { return usage{out: serverSet{names: names}} }
@@ -156,4 +159,50 @@ func failDisk(d *denseStorm, o occurrence) (Step, usage) {
 	action := sim.Pick(d.rand, []string{"disk sync-error", "disk sync-error", "disk write-error"})
 	half := Amount{Percent, units[Percent].most / 2}
 	return act(action, on(word(o.node)), half), usage{disk: serverSet{names: []string{o.node}}}
+}
+
+// crashAfter takes the power from a node whose disk fails. Only that shows whether it has ignored an error.
+func crashAfter(d *denseStorm, o occurrence, f Fault) {
+	d.appoint(f.At+d.rand.Duration(f.For/2, f.For), func() { d.reboot(o.node) })
+}
+
+func (d *denseStorm) reboot(node string) {
+	if d.usesFamily("crash") && d.world.Lookup(node).Up() {
+		d.inject(Fault{When: When{At: d.soon(0), For: blink}, Step: act("crash", on(word(node)))}, outOf(node))
+	}
+}
+
+func mayShift(d *drawer) bool { return len(d.servers) >= 3 && d.maxDown() >= bridgeOut(len(d.servers)) }
+
+// holdMinority holds the messages between the largest minority and the other servers, among them the node.
+func holdMinority(d *denseStorm, o occurrence) (Step, usage) {
+	if d.peerOf(o) == "" {
+		return nil, usage{}
+	}
+	minority := d.shuffled(d.serversExcept(o.node))[:bridgeOut(len(d.servers))]
+	return act("hold", between(named(minority), "<->", named(d.serversExcept(minority...)))), outOf(minority...)
+}
+
+// shiftMajority lets the minority become the majority when its messages are released: one server changes sides, and
+// mostly restarts. Two quorums then share only this server, and safety rests on what it remembers. Some clients
+// never reach the old side, so both sides get requests.
+func shiftMajority(d *denseStorm, o occurrence, f Fault) {
+	minority := d.serversOf(f.Step.(Action).Target.Groups[0]).names
+	pivot := sim.Pick(d.rand, d.serversExcept(append(minority, o.node)...))
+	old := d.serversExcept(append(minority, pivot)...)
+	length := d.logUniform(d.longest/10, d.longest)
+	d.quietUntil = f.At + f.For + length/2
+	if len(d.clients) > 1 && d.usesFamily("client") {
+		some := d.shuffled(d.clients)[:(len(d.clients)+1)/2]
+		step := act("lookup-failure", between(named(some), "->", named(d.serversExcept(minority...))))
+		d.inject(Fault{When: When{At: d.soon(0), For: f.For + length}, Step: step}, usage{clients: 1})
+	}
+	at := func(offset time.Duration) time.Duration { return d.soon(max(f.At+f.For+offset-d.world.Now(), 0)) }
+	split := act("partition", between(named(old), "|", named(d.serversExcept(old...))))
+	if !d.inject(Fault{When: When{At: at(-2 * blink), For: length}, Step: split}, outOf(old...)) {
+		d.inject(Fault{When: When{At: at(d.Budget.Recover), For: length}, Step: split}, outOf(old...))
+	}
+	if d.usesFamily("crash") && d.rand.Bool(0.75) {
+		d.inject(Fault{When: When{At: at(-2 * blink), For: blink}, Step: act("crash", on(word(pivot)))}, outOf(pivot))
+	}
 }
