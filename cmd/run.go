@@ -171,7 +171,7 @@ If the seed of a saved failure no longer fails, at least 300 other seeds are tri
 }
 
 func registerStrict(c *cobra.Command, strict *bool) {
-	c.Flags().BoolVar(strict, "strict", false, "fail if the file has warnings or a fault had no effect; of a storm's faults, 1 in 50 may have none")
+	c.Flags().BoolVar(strict, "strict", false, "fail if the file has warnings or a fault had no effect; of a storm's faults, 1 in 50 may have none, or half if it is dense")
 }
 
 // output says where the results of a run go.

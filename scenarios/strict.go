@@ -13,13 +13,16 @@ import (
 // fault begins just when another one has stopped the system.
 const idleInStorm = 50
 
+// idleInDense is the same for a dense storm, in which many faults are shorter than the gap between two messages.
+const idleInDense = 2
+
 // isStorm reports whether the faults are random: drawn by a storm, or picked from alternatives.
 func (s *Scenario) isStorm() bool {
 	return s.Storm != nil || slices.ContainsFunc(s.Faults, faults.Fault.Picks)
 }
 
 // Strict returns an error if the scenario file has warnings, or if a fault had no effect. A storm may
-// have one such action in 50, and may skip half of its actions.
+// have one such action in 50, a dense one half, and each may skip half of its actions.
 func (r *Report) Strict() error {
 	if len(r.Warnings) > 0 {
 		return strictWarnings(r.Warnings)
@@ -29,7 +32,7 @@ func (r *Report) Strict() error {
 			return err
 		}
 	}
-	if len(r.Idle) == 0 {
+	if len(r.Idle) == 0 || r.dense && len(r.Idle)*idleInDense <= r.Actions {
 		return nil
 	}
 	return strict(r.storm, len(r.Idle), r.Actions, r.Idle[0])
@@ -42,6 +45,9 @@ func (s *Summary) Strict() error {
 	}
 	if err := strictSkipped(s.storm, s.Skipped, s.Actions, s.OneSkipped); err != nil {
 		return err
+	}
+	if s.dense && s.Idle*idleInDense <= s.Actions {
+		return nil
 	}
 	return strict(s.storm, s.Idle, s.Actions, s.OneIdle)
 }

@@ -101,6 +101,7 @@ type Summary struct {
 	Idle       int    `json:"idle_actions,omitempty"` // those without any effect
 	OneIdle    string `json:"idle_example,omitempty"` // of the lowest seed that has one
 	storm      bool
+	dense      bool
 	Skipped    int    `json:"skipped_actions,omitempty"` // actions that did not begin
 	OneSkipped string `json:"skipped_example,omitempty"` // of the lowest seed that has one
 
@@ -132,6 +133,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	q := &queue{Sweep: s, next: s.From, cancel: cancel, done: map[uint64]bool{}, sum: &Summary{
 		Scenario: s.Scenario.FullName(), Mutant: s.Options.mutant(s.Scenario), From: s.From, To: s.To,
 		Outcomes: map[string]int{}, Expected: s.Scenario.Expect.String(), Warnings: s.Scenario.Warnings, storm: s.Scenario.isStorm(),
+		dense: s.Scenario.isDense(),
 	}}
 	for _, r := range s.Done {
 		if r.Seed >= s.From && r.Seed <= s.To && !q.done[r.Seed] {

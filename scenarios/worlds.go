@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -66,7 +65,10 @@ func (s *Scenario) inWorld(o Options) (*Scenario, error) {
 	}
 	own := s.bestWorld(s.drawWorld(r), s.Knobs, r)
 	w := s.bestWorld(own, given, r)
-	w.drawn = slices.DeleteFunc(w.drawn, func(d drawnValue) bool { return d.isKnob && given[d.name] != "" })
+	w.drawn = slices.DeleteFunc(w.drawn, func(d drawnValue) bool {
+		_, isGiven := given[d.name]
+		return d.isKnob && isGiven
+	})
 	w.Knobs = given
 	for _, d := range w.drawn {
 		if d.isKnob {
@@ -175,7 +177,11 @@ func (s *Scenario) drawWorkload(w *Scenario, r *sim.Rand) {
 	}
 	if s.varies("reads") {
 		load.Reads = sim.Pick(r, []float64{0.2, 0.5, 0.9})
-		w.noteDrawn("read-share", strconv.FormatFloat(load.Reads, 'g', -1, 64))
+		if load.Writers == 0 && load.Clients > 2 && r.Bool(1./3) {
+			load.Writers, load.Reads = 1, 0.2
+			w.noteDrawn("writers", load.Writers)
+		}
+		w.noteDrawn("read-share", load.Reads)
 	}
 }
 

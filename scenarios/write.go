@@ -27,7 +27,7 @@ func (s *Scenario) YAML() []byte {
 		m.add("tags", list(s.Tags))
 	}
 	m.text("system", s.System.Name)
-	if s.Described == nil {
+	if s.Described == nil || len(s.System.Worlds.Nodes) > 0 {
 		m.text("nodes", strconv.Itoa(s.Nodes))
 	}
 	for _, f := range s.Described {
@@ -151,6 +151,7 @@ func workloadYAML(w, d workload.Spec) *yaml.Node {
 		m.text("arrivals", w.Arrivals)
 	}
 	m.number("reads", w.Reads, d.Reads)
+	m.number("writers", float64(w.Writers), 0)
 	m.number("zipf", w.Zipf, d.Zipf)
 	if w.Timeout != d.Timeout {
 		m.text("timeout", durationText(w.Timeout))

@@ -239,7 +239,7 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 	}
 	if s.System != nil {
 		s.Nodes = s.System.Nodes
-		if n := r.places["nodes"]; n != nil && described != nil {
+		if n := r.places["nodes"]; n != nil && described != nil && len(s.System.Worlds.Nodes) == 0 {
 			r.fail(n, "the fields %s already say how many nodes there are", strings.Join(described, ", "))
 		} else if n != nil {
 			s.Nodes = nodes
@@ -382,6 +382,7 @@ func (r *reader) workload(v *yaml.Node, w *workload.Spec) {
 		"every":   func(v *yaml.Node) { scan(r, v, &w.Every) },
 		"rate":    func(v *yaml.Node) { scan(r, v, &w.Rate) },
 		"reads":   func(v *yaml.Node) { scan(r, v, &w.Reads) },
+		"writers": func(v *yaml.Node) { scan(r, v, &w.Writers) },
 		"zipf":    func(v *yaml.Node) { scan(r, v, &w.Zipf) },
 		"timeout": func(v *yaml.Node) { scan(r, v, &w.Timeout) },
 

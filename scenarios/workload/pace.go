@@ -128,6 +128,9 @@ func (s *Spec) Summary() string {
 	case s.Rate > 0:
 		loop = fmt.Sprintf("open loop at %v operations per second", s.Rate)
 	}
+	if s.Writers > 0 && s.Writers < s.Clients {
+		loop += ", " + record.Count(s.Writers, "writer")
+	}
 	if s.Arrivals == Constant {
 		loop += ", evenly spaced"
 	}

@@ -30,6 +30,10 @@ type Spec struct {
 	Timeout time.Duration // after which a client gives up
 
 	Arrivals string // open loop: Poisson (the default) or Constant
+
+	// Writers is the number of clients that also write; 0 means all. The others only read, so they
+	// go on reading while a fault blocks the writers.
+	Writers int
 }
 
 // Defaults apply to fields that a scenario leaves out.
@@ -145,7 +149,9 @@ func (c *Client) Unique() checker.Value {
 func (c *Client) Key() string { return c.kind.key(c.keys.Draw(c.Rand)) }
 
 // Reads draws whether the operation is a read, with the share that the scenario asks for.
-func (c *Client) Reads() bool { return c.Rand.Bool(c.spec.Reads) }
+func (c *Client) Reads() bool {
+	return c.Rand.Bool(c.spec.Reads) || c.spec.Writers > 0 && c.number >= c.spec.Writers
+}
 
 func (k *Kind) key(i int) string {
 	if k.Keys != nil {
@@ -260,6 +266,7 @@ func (s *Spec) Check() error {
 	check(s.Every > 0 && s.Every <= longest || s.Every == 0 && s.Open(), "every", "every is %v, expected a positive duration of at most %s", s.Every, longestText)
 	s.checkLoop(check)
 	check(s.Reads >= 0 && s.Reads <= 1, "reads", "reads is %v, expected a share from 0 to 1", s.Reads)
+	check(s.Writers >= 0, "writers", "writers is %d, expected a number of clients, or 0 for all", s.Writers)
 	check(s.Zipf >= 0 && s.Zipf <= 10, "zipf", "zipf is %v, expected 0 to 10", s.Zipf)
 	check(s.Timeout > 0 && s.Timeout <= longest, "timeout", "timeout is %v, expected a positive duration of at most %s", s.Timeout, longestText)
 	return errors.Join(errs...)
