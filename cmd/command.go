@@ -50,7 +50,7 @@ Without a command, it opens the player in the terminal.`,
 	root.SetFlagErrorFunc(flagError)
 	root.SetHelpFunc(p.help)
 	root.AddCommand(p.tuiCommand(), p.lessonCommand(), p.museumCommand(), p.listCommand(), p.explainCommand(), p.runCommand(), p.sweepCommand(), p.proveCommand(),
-		p.compareCommand(), p.alertsCommand(), p.incidentsCommand(), p.traceCommand(), p.oddsCommand(), p.shrinkCommand(), p.newCommand(), p.importCommand(), p.vetCommand(), p.checkCommand(), p.siteCommand(),
+		p.compareCommand(), p.alertsCommand(), p.incidentsCommand(), p.traceCommand(), p.crashpointsCommand(), p.oddsCommand(), p.shrinkCommand(), p.newCommand(), p.importCommand(), p.vetCommand(), p.checkCommand(), p.siteCommand(),
 		p.examplesCommand(), p.versionCommand())
 	root.SetHelpCommand(&cobra.Command{
 		Use:   "help [COMMAND]",

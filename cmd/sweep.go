@@ -70,6 +70,9 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			}
 			story.Causes(c.Context(), sweep, sum)
 			err = printSummary(c, sum, asJSON, took)
+			if scenario.Storm != nil && !scenario.Storm.Dense && sum.OK() && !asJSON {
+				fmt.Fprintf(c.OutOrStdout(), "hint: to find rare bugs sooner, add \"dense: true\" to the storm in %s\n", stormPlace(scenario))
+			}
 			if save {
 				if err := saveCauses(c, sweep, sum, asJSON); err != nil {
 					return err
@@ -95,6 +98,14 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address")
 	c.Flags().BoolVar(&save, "save", false, "reduce one failure of each cause and save it as a test in "+savedIn+", as shrink does")
 	return c
+}
+
+// stormPlace returns the file and the line of a scenario's storm.
+func stormPlace(s *scenarios.Scenario) string {
+	if n := s.Places["storm"]; n != nil && s.File != "" {
+		return fmt.Sprintf("%s:%d", s.File, n.Line)
+	}
+	return s.Argument()
 }
 
 // sweep runs a sweep and prints failures when it finds them. The command line runs seeds in

@@ -1,0 +1,89 @@
+//go:build !js
+
+package cmd
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/orrery-sim/orrery/internal/crashpoints"
+	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
+)
+
+func (p program) crashpointsCommand() *cobra.Command {
+	s := settings{program: p}
+	var node string
+	c := &cobra.Command{
+		Use:   "crashpoints SCENARIO",
+		Short: "cut the power after each disk operation in turn",
+		Long: `Repeat one run with a power loss after each disk operation of a server in turn: each creation, write,
+truncation, sync, rename and removal. The server boots 10ms later. The seed decides which unsynced
+data survives, so other seeds can find more. --for shortens the run. Ctrl-C prints the results so far.`,
+		Example:           p.examples(example{"crashpoints echo/calm --for 1s --mutant unsynced", ""}),
+		Args:              p.scenario,
+		ValidArgsFunction: p.scenarioNames,
+		RunE: func(c *cobra.Command, args []string) error {
+			scenario, o, err := s.loadSeed(c, args[0])
+			if err != nil {
+				return err
+			}
+			search, err := crashpoints.New(c.Context(), scenario, o, node)
+			if err != nil {
+				return err
+			}
+			head := fmt.Sprintf("%s, seed %d: a power loss of %s after each of %s",
+				scenario.FullName(), o.Seed, search.Node, record.Count(len(search.Points), "disk operation"))
+			return tryCrashpoints(c, search, head)
+		},
+	}
+	s.registerSeed(c)
+	s.registerChanges(c)
+	c.Flags().StringVar(&node, "node", "", "`NAME` the server that loses power, if there are several")
+	return c
+}
+
+// tryCrashpoints prints the outcomes of all points, and the first failures.
+func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) error {
+	const mostShown = 3
+	var failures []string
+	outcomes, worst := map[string]int{}, sim.OK
+	bar := newProgress(c.ErrOrStderr(), uint64(len(search.Points)))
+	for i, point := range search.Points {
+		report, err := search.Try(c.Context(), i)
+		if c.Context().Err() != nil {
+			outcomes["not tried"] = len(search.Points) - i
+			break
+		} else if err != nil {
+			bar.end()
+			return err
+		}
+		if outcomes[report.Status]++; report.Outcome() != sim.OK {
+			if worst == sim.OK || worst == sim.Unknown {
+				worst = report.Outcome()
+			}
+			failures = append(failures,
+				fmt.Sprintf("\nafter operation %d, %s: %s\n  %s", i+1, point, report.Reason, report.Command))
+		}
+		bar.update(uint64(i+1), fmt.Sprintf(", %d failed", len(failures)))
+	}
+	bar.end()
+	lines := []string{head}
+	for _, name := range slices.Sorted(maps.Keys(outcomes)) {
+		lines = append(lines, fmt.Sprintf("  %d %s", outcomes[name], name))
+	}
+	lines = append(lines, failures[:min(len(failures), mostShown)]...)
+	switch _, err := fmt.Fprintln(c.OutOrStdout(), strings.Join(lines, "\n")); {
+	case err != nil:
+		return err
+	case worst != sim.OK:
+		return exit(worst.ExitCode())
+	case c.Context().Err() != nil:
+		return exit(sim.Unknown.ExitCode())
+	}
+	return nil
+}

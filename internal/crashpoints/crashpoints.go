@@ -1,0 +1,72 @@
+// Package crashpoints repeats one run with a power loss after each disk operation of a server in turn.
+package crashpoints
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// Search is a run and the disk operations of one of its servers.
+type Search struct {
+	Node   string
+	Points []string // such as "append wal", in the order of the run
+
+	scenario *scenarios.Scenario
+	options  scenarios.Options
+}
+
+// New runs the scenario once to list the operations that change a server's disk before the faults end. The node
+// can be "" if there is only one server. It is an error if that run fails, or has no such operation.
+func New(ctx context.Context, scenario *scenarios.Scenario, o scenarios.Options, node string) (*Search, error) {
+	run, err := scenarios.NewRun(scenario, o)
+	if err != nil {
+		return nil, err
+	}
+	defer run.Close()
+	servers := run.Cluster.Servers()
+	if node == "" && len(servers) == 1 {
+		node = servers[0]
+	}
+	if !slices.Contains(servers, node) {
+		return nil, fmt.Errorf("--node %q: expected one of the servers %s", node, strings.Join(servers, ", "))
+	}
+	s := &Search{Node: node, scenario: scenario, options: o}
+	run.World.OnMoment(func(n *sim.Node, verb, name string) {
+		changesDisk := verb != "read" && verb != "log" && verb != "reach"
+		if n.Name() == node && changesDisk && run.World.Now() < run.Scenario.Run {
+			s.Points = append(s.Points, verb+" "+name)
+		}
+	})
+	switch report := run.Execute(func() bool { return ctx.Err() != nil }); {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case report.Outcome() != sim.OK:
+		return nil, fmt.Errorf("the run is %s even without a power loss: %s\nhint: %s", report.Status, report.Reason, report.Command)
+	case len(s.Points) == 0:
+		return nil, fmt.Errorf("%s never changes its disk in this run, so it has no crash points", node)
+	}
+	return s, nil
+}
+
+// Try repeats the run with a power loss right after Points[i].
+func (s *Search) Try(ctx context.Context, i int) (*scenarios.Report, error) {
+	loss, err := faults.Parse(fmt.Sprintf("after %s changes %d times for 10ms: power-loss %[1]s", s.Node, i+1))
+	if err != nil {
+		return nil, err
+	}
+	o := s.options
+	o.Faults, o.Context = append(slices.Clone(o.Faults), loss), ctx
+	run, err := scenarios.NewRun(s.scenario, o)
+	if err != nil {
+		return nil, err
+	}
+	defer run.Close()
+	report := run.Execute(func() bool { return ctx.Err() != nil })
+	return report, ctx.Err()
+}
