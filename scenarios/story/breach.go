@@ -10,9 +10,6 @@ import (
 // breach tells which rule a server had broken before the claim c broke, or in an outage, if c is nil. Of several
 // breaches, it tells the one that shares the most with the failure: its operation, or names and numbers in the verdict.
 func (t *telling) breach(c *scenarios.Result) {
-	if c == nil {
-		c = &scenarios.Result{Operations: waited(t.report)}
-	}
 	begin, end, roots, about := uint64(0), c.Event, map[uint64]int{}, slices.Clone(c.Nodes)
 	if len(c.Operations) == 0 { // else it has numbers of operations
 		about = append(about, mentions(c.Reason)...)

@@ -50,7 +50,30 @@ func (d *draft) say(weight int, event uint64, nodes []string, format string, arg
 			}
 		}
 	}
-	d.told = append(d.told, weighted{Sentence: scenarios.Sentence{At: d.run.Time(event), Event: event, Nodes: nodes, Text: text}, weight: weight})
+	d.told = append(d.told, weighted{Sentence: scenarios.Sentence{At: d.time(event), Event: event, Nodes: nodes, Text: text}, weight: weight})
+}
+
+// time returns the time of an event. The report knows some events that the record lacks.
+func (d *draft) time(event uint64) time.Duration {
+	if d.run.Has(event) {
+		return d.run.Time(event)
+	}
+	for _, m := range d.report.Timeline {
+		if m.Event == event {
+			return m.At
+		}
+	}
+	for _, b := range d.report.Breaches() {
+		if b.Event == event {
+			return b.At
+		}
+	}
+	for _, op := range d.report.History().Ops {
+		if op.ReturnEvent == event {
+			return time.Duration(op.Return)
+		}
+	}
+	return d.run.Time(event)
 }
 
 // best returns the heaviest sentences in the order of their events.

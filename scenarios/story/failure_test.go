@@ -579,7 +579,7 @@ func TestFailingRequests(t *testing.T) {
 
 // TestShortRecord tells the same story from a record that ends with the failure.
 func TestShortRecord(t *testing.T) {
-	for _, name := range []string{"cache/race", "replica/own-post", "replica/failover"} {
+	for _, name := range []string{"cache/race", "replica/own-post", "replica/failover", "raft/minority-leader", "app/every-tier"} {
 		s, o, _ := execute(t, name, "", 1)
 		r, report := recorded(t, name, o)
 		whole := story.Of(r, report)

@@ -4,6 +4,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -13,7 +14,8 @@ import (
 type fault struct {
 	scenarios.Moment // its beginning
 	faults.Action
-	end uint64 // the event that ended it, or 0
+	end   uint64        // the event that ended it, or 0
+	ended time.Duration // its time
 }
 
 // faultsOf returns the actions that the report lists, in the order of their beginnings, without those that
@@ -26,7 +28,7 @@ func faultsOf(report *scenarios.Report, without map[uint64]bool) (list []*fault)
 		if text, ends := strings.CutPrefix(m.Text, "end of "); ends {
 			i := slices.IndexFunc(list, func(f *fault) bool { return f.end == 0 && f.Text == text })
 			if i >= 0 {
-				list[i].end = m.Event
+				list[i].end, list[i].ended = m.Event, m.At
 			}
 			continue
 		}
@@ -126,7 +128,12 @@ var effects = map[string]string{
 func (d *draft) effect(f *fault) string {
 	wording := effects[f.Name]
 	target := f.Target.String()
-	nodes := strings.Fields(target)
+	var nodes []string
+	for _, name := range strings.Fields(target) {
+		if !slices.Contains(nodes, name) { // a role and a name can select the same node
+			nodes = append(nodes, name)
+		}
+	}
 	text := os.Expand(wording, func(name string) string {
 		switch {
 		case name == "requests" && f.Word == "*":
@@ -152,7 +159,7 @@ func (d *draft) effect(f *fault) string {
 			return target
 		case len(nodes) == 1 && strings.HasPrefix(wording, "$nodes"):
 			if role := d.soleRole(nodes[0], f.Event-1); leads(role) {
-				return target + ", the " + role + ","
+				return nodes[0] + ", the " + role + ","
 			}
 		}
 		return list(nodes)

@@ -13,7 +13,6 @@ import (
 // lab repeats a failed run with fewer faults, up to the failure, to find the faults that matter.
 type lab struct {
 	ctx      context.Context
-	tape     *record.Run
 	scenario scenarios.Scenario // without its faults and storm
 	options  scenarios.Options
 	check    string
@@ -22,8 +21,8 @@ type lab struct {
 
 // newLab prepares repetitions of a run in which a check failed at some time. All of them together have at
 // most twice as many events as the run.
-func newLab(ctx context.Context, tape *record.Run, run *scenarios.Run, report *scenarios.Report, check string, failed time.Duration) *lab {
-	l := &lab{ctx: ctx, tape: tape, scenario: *run.Scenario, options: run.Options, check: check, left: 2 * report.Events}
+func newLab(ctx context.Context, run *scenarios.Run, report *scenarios.Report, check string, failed time.Duration) *lab {
+	l := &lab{ctx: ctx, scenario: *run.Scenario, options: run.Options, check: check, left: 2 * report.Events}
 	s, o := &l.scenario, &l.options
 	s.Storm, s.Check = nil, ""
 	if s.System.HasCheck(check) {
@@ -44,8 +43,8 @@ func (l *lab) fails(list []*fault) bool {
 	l.scenario.Faults = nil
 	for _, f := range list {
 		one := faults.Fault{When: faults.When{At: f.At}, Step: f.Action}
-		if end := l.tape.Time(f.end); end > f.At {
-			one.For = end - f.At
+		if f.ended > f.At {
+			one.For = f.ended - f.At
 		}
 		if f.At < l.scenario.Run && (l.options.Until == 0 || f.At < l.options.Until) {
 			l.scenario.Faults = append(l.scenario.Faults, one)
@@ -95,7 +94,7 @@ func irrelevant(ctx context.Context, tape *record.Run, run *scenarios.Run, repor
 	if c.Event != 0 {
 		failed = tape.Time(c.Event)
 	}
-	skip := newLab(ctx, tape, run, report, c.Check, failed).needless(all, list)
+	skip := newLab(ctx, run, report, c.Check, failed).needless(all, list)
 	if len(skip) == 0 {
 		return nil
 	}

@@ -35,7 +35,7 @@ func TestNeedless(t *testing.T) {
 		report := run.Execute(nil)
 		run.Close()
 		res := broken(report)
-		l := newLab(context.Background(), tape, run, report, res.Check, tape.Time(res.Event))
+		l := newLab(context.Background(), run, report, res.Check, tape.Time(res.Event))
 		all := faultsOf(report, nil)[:2]
 		if needed := len(all) - len(l.needless(all, all)); needed != c.needed {
 			t.Errorf("%s: %s at event %d needs %d faults, expected %d; %d events were left", c.name, res.Check, res.Event, needed, c.needed, l.left)

@@ -36,10 +36,15 @@ func (o *outage) peak() {
 			}
 		}
 	}
-	if top != nil {
-		o.say(80, top.event, []string{top.node}, "%s shows %s: %d. Until %s, it was at most %d.",
-			top.node, top.name, top.now, moment(o.run.Time(o.calm)), top.old)
+	if top == nil {
+		return
 	}
+	before := "Until"
+	if o.first > 1 {
+		before = "Just before"
+	}
+	o.say(80, top.event, []string{top.node}, "%s shows %s: %d. %s %s, it was at most %d.",
+		top.node, top.name, top.now, before, moment(o.run.Time(o.calm)), top.old)
 }
 
 // levels returns the numbers of a node by their names. After an outage, they no longer count.
@@ -48,7 +53,7 @@ func (o *outage) levels(node int, called string) map[string]*level {
 	if o.whole.Length() > 0 {
 		end = o.whole.To
 	}
-	o.run.States(node, func(s *record.State) bool {
+	visit := func(s *record.State) {
 		see := func(name string, value int) {
 			l := levels[name]
 			if l == nil {
@@ -71,7 +76,15 @@ func (o *outage) levels(node int, called string) map[string]*level {
 				see(f.Name, v)
 			}
 		}
-		return true
+	}
+	if _, s := o.run.State(node, o.first); s != nil {
+		visit(s)
+	}
+	o.run.States(node, func(s *record.State) bool {
+		if o.has(s.Event) {
+			visit(s)
+		}
+		return s.Event <= o.last
 	})
 	return levels
 }
@@ -85,7 +98,7 @@ func (o *outage) requests() {
 		clients[n.Name] = n.Client
 	}
 	var calls, requests [2]int // before the trouble, and since then
-	o.run.Scan(1, true, func(e *sim.Event) bool {
+	o.run.Scan(o.first, true, func(e *sim.Event) bool {
 		part := 0
 		if e.Number > o.calm {
 			part = 1
@@ -96,12 +109,16 @@ func (o *outage) requests() {
 		case e.Kind == sim.KindSend && e.Call != 0 && !e.Answer:
 			requests[part]++
 		}
-		return true
+		return e.Number < o.last
 	})
 	old, now := float64(requests[0])/float64(max(calls[0], 1)), float64(requests[1])/float64(max(calls[1], 1))
 	if old > 0 && now > factor*old {
 		o.worse = true
-		o.say(89, o.calm+1, nil, "From now on, each operation causes %.1f requests instead of %.1f.", now, old)
+		when := "From now on"
+		if !o.seesAll() {
+			when = "For now"
+		}
+		o.say(89, o.calm+1, nil, "%s, each operation causes %.1f requests instead of %.1f.", when, now, old)
 	}
 }
 

@@ -12,126 +12,79 @@ import (
 // outage tells why operations failed or were slow.
 type outage struct {
 	*telling
-	ops   []checker.Operation // a sample of them
-	whole scenarios.Period    // in which no operation succeeded, if most of ops waited then
-	since uint64              // the last event before the trouble
-	calm  uint64              // the last event before that and all faults that were active then
-	worse bool                // servers are still overloaded, or have more work for each operation
+	trouble
+	since uint64 // the last event before the trouble
+	calm  uint64 // the last event before that and all faults that were active then
+	worse bool   // servers are still overloaded, or have more work for each operation
 }
 
 // outage tells of operations that got no answer, an error or a late answer.
-func (t *telling) outage(ops []checker.Operation) {
-	if len(ops) == 0 || !t.run.Has(ops[0].CallEvent) {
+func (t *telling) outage(harm *trouble) {
+	if harm == nil || !t.run.Has(harm.ops[0].CallEvent) {
 		return
 	}
-	o := &outage{telling: t, ops: ops, since: ops[0].CallEvent}
+	o := &outage{telling: t, trouble: *harm, since: harm.ops[0].CallEvent}
 	if o.silence(); !t.run.Has(o.since) {
 		t.told = nil // the record of a long run lacks its beginning
 		return
 	}
 	o.calm = o.since
 	for _, f := range t.faults {
-		if f.overlaps(o.since, o.since) {
+		if f.overlaps(o.since, o.since) && o.has(f.Event) {
 			o.calm = min(o.calm, f.Event)
 		}
 	}
+	o.share()
 	o.stops()
-	if o.whole.To >= o.report.At {
+	if o.isFinal() {
 		for _, n := range o.run.Nodes() {
 			o.stuck(n.Name)
 		}
 	}
-	o.requests()
-	o.peak()
+	if o.run.Time(o.calm) > scenarios.Gap { // else there is nothing to compare with
+		o.requests()
+		o.peak()
+	}
 	o.active()
 }
 
-// waited returns operations that waited in the longest outage, at most 20 of them. The time until the first success does not
-// count, because a cluster needs some time to start.
-func waited(report *scenarios.Report) (ops []checker.Operation) {
-	all := report.History().Ops
-	started := report.At
-	for _, op := range all {
-		if op.Outcome == checker.OutcomeOK {
-			started = min(started, time.Duration(op.Return))
-		}
+// seesAll reports whether the window is the whole run.
+func (o *outage) seesAll() bool { return o.first == 1 && o.last == o.report.Events }
+
+// isFinal reports whether the window shows an outage that never ends.
+func (o *outage) isFinal() bool { return o.whole.Length() > 0 && o.success == nil && o.seesAll() }
+
+// share tells how many operations of the phase failed.
+func (o *outage) share() {
+	if p := o.phase; p != nil {
+		o.say(97, o.since, nil, "%d of the %d operations from %s to %s fail or time out.",
+			p.Unsuccessful(), p.Operations, moment(p.From), moment(p.To))
 	}
-	var longest scenarios.Period
-	for _, p := range report.Outages {
-		if p.From >= started && p.Length() > longest.Length() {
-			longest = p
-		}
-	}
-	for _, op := range all {
-		if time.Duration(op.Call) < longest.To && time.Duration(op.Return) > longest.From {
-			ops = append(ops, op)
-		}
-	}
-	const enough = 20
-	n := len(ops)
-	for i := range min(n, enough) {
-		ops[i] = ops[i*n/min(n, enough)]
-	}
-	return ops[:min(n, enough)]
 }
 
-// silence tells of the longest time without an answer, if at least half of the operations waited in it.
+// silence tells of the outage, if there is one.
 func (o *outage) silence() {
-	hit := 0
-	for _, p := range o.report.Outages {
-		if p.Length() <= o.whole.Length() {
-			continue
-		}
-		o.whole, hit = p, 0
-		for _, op := range o.ops {
-			if time.Duration(op.Call) < p.To && time.Duration(op.Return) > p.From {
-				hit++
-			}
-		}
-	}
-	if 2*hit < len(o.ops) {
-		o.whole = scenarios.Period{}
-	}
 	if o.whole.Length() == 0 {
 		return
 	}
-	o.sample()
 	o.since = o.run.ByTime(o.whole.From)
 	for _, f := range slices.Backward(o.telling.faults) { // the last answer can come shortly before the fault
 		if f.At > o.whole.From && f.At <= o.whole.From+scenarios.Gap && f.At < o.whole.To {
-			o.whole.From, o.since = f.At, f.Event+1
+			o.since = f.Event + 1
+			break
 		}
 	}
-	length := record.Duration(o.whole.Length().Round(10 * time.Millisecond))
-	if o.whole.To >= o.report.At {
-		o.say(97, o.since, nil, "No operation succeeds from now on, until the run ends %s later.", length)
+	length := lengthText(o.whole)
+	if o.success == nil {
+		o.say(97, o.since, nil, "No operation succeeds from now on, although clients try for %s.", length)
 		return
 	}
-	o.say(97, o.since, nil, "No operation succeeds for the next %s.", length)
+	o.say(97, o.since, nil, "No operation succeeds for %s.", length)
 	o.recovery()
 }
 
-// sample replaces failed operations by a sample of all that failed in the outage. The check may have listed
-// only later ones, which can have other reasons.
-func (o *outage) sample() {
-	failed := func(op checker.Operation) bool { return op.Outcome != checker.OutcomeOK }
-	if slices.ContainsFunc(o.ops, func(op checker.Operation) bool { return !failed(op) }) {
-		return
-	}
-	var all []checker.Operation
-	for _, op := range o.report.History().Ops {
-		if failed(op) && time.Duration(op.Call) < o.whole.To && time.Duration(op.Return) > o.whole.From && o.run.Has(op.CallEvent) {
-			all = append(all, op)
-		}
-	}
-	const enough = 50
-	if n := min(len(all), enough); n > 0 {
-		o.ops = nil
-		for i := range n {
-			o.ops = append(o.ops, all[i*len(all)/n])
-		}
-	}
-}
+// lengthText rounds the length of an outage as the report does.
+func lengthText(p scenarios.Period) string { return scenarios.TimeMeasure("", "", p.Length()).Text() }
 
 // recovery tells which operation was the first to succeed again, and the last milestone before, of the server that
 // answered it if there is one.
@@ -139,18 +92,15 @@ func (o *outage) recovery() {
 	if o.relapse() {
 		return
 	}
-	server := ""
-	for _, op := range o.report.History().Ops {
-		if time.Duration(op.Return) == o.whole.To && op.Outcome == checker.OutcomeOK {
-			o.say(85, op.ReturnEvent, []string{op.Client}, "Operations succeed again, beginning with the %s of %s.", op.Op, op.Client)
-			if from := o.answer(&o.named([]checker.Operation{op})[0]); from != nil {
-				server = from.Peer
-			}
-			break
+	server, op := "", *o.success
+	o.say(85, op.ReturnEvent, []string{op.Client}, "Operations succeed again, beginning with the %s of %s.", op.Op, op.Client)
+	if o.has(op.CallEvent) && o.has(op.ReturnEvent) {
+		if from := o.answer(&o.named([]checker.Operation{op})[0]); from != nil {
+			server = from.Peer
 		}
 	}
 	during := slices.DeleteFunc(slices.Clone(o.report.Timeline), func(m scenarios.Moment) bool {
-		return m.Who == "fault" || m.At <= o.whole.From || m.At > o.whole.To
+		return m.Who == "fault" || m.At <= o.whole.From || m.Event > op.ReturnEvent
 	})
 	own := func(m scenarios.Moment) bool { return m.Who == server }
 	for _, m := range slices.Backward(during) {
@@ -164,8 +114,9 @@ func (o *outage) recovery() {
 // relapse tells that only a few operations succeeded before the next outage, if it began within a second and
 // without a new fault.
 func (o *outage) relapse() bool {
+	back := time.Duration(o.success.Return)
 	i := slices.IndexFunc(o.report.Outages, func(p scenarios.Period) bool {
-		return p.From >= o.whole.To && p.From < o.whole.To+time.Second
+		return p.From >= back && p.From < back+time.Second
 	})
 	if i < 0 {
 		return false
@@ -185,7 +136,7 @@ func (o *outage) relapse() bool {
 	if n == 1 {
 		verb = "succeeds"
 	}
-	length := record.Duration(next.Length().Round(10 * time.Millisecond))
+	length := lengthText(next)
 	o.say(85, first, nil, "%s %s, then none for the next %s.", record.Count(n, "operation"), verb, length)
 	return true
 }
@@ -223,7 +174,7 @@ func (o *outage) endOf(f *fault) time.Duration {
 	if f.end == 0 {
 		return o.report.At
 	}
-	return o.run.Time(f.end)
+	return f.ended
 }
 
 // overloaded reports whether some server has no free core at most of five moments between a time and the end.
@@ -267,7 +218,7 @@ func (o *outage) aftermath(first, last *fault) {
 		}
 		return float64(n) / (to - from).Seconds()
 	}
-	lasts := o.whole.To >= o.report.At && o.report.At-ended > 5*time.Second
+	lasts := o.isFinal() && o.report.At-ended > 5*time.Second
 	if lasts && o.worse && o.overloaded(ended) && rate(ended, o.report.At) < 1.2*rate(0, first.At) {
 		o.say(96, o.run.Events(), nil, "Without a fault and at normal load, the overload sustains itself: a metastable failure.")
 	}

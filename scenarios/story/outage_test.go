@@ -48,12 +48,15 @@ type claim struct {
 }
 
 var outageClaims = []claim{
-	{`^No operation succeeds from now on, until the run ends (\S+) later\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		return succeeded(report, s.At, report.At) == 0 && near(part[1], report.At-s.At)
+	{`^No operation succeeds (from now on, although clients try )?for (\S+)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+		return (part[1] != "") == (succeeded(report, s.At, report.At) == 0) && slices.ContainsFunc(report.Outages, func(p scenarios.Period) bool {
+			return (p.From-s.At).Abs() <= scenarios.Gap && near(part[2], p.Length()) && succeeded(report, p.From, p.To) == 0
+		})
 	}},
-	{`^No operation succeeds for the next (\S+)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		length, err := time.ParseDuration(part[1])
-		return err == nil && succeeded(report, s.At, s.At+length-10*time.Millisecond) == 0 && succeeded(report, s.At, s.At+length+10*time.Millisecond) > 0
+	{`^(\d+) of the (\d+) operations from (\S+) to (\S+) fail or time out\.$`, func(_ *record.Run, report *scenarios.Report, _ scenarios.Sentence, part []string) bool {
+		return slices.ContainsFunc(report.Phases, func(p scenarios.Phase) bool {
+			return p.Operations-p.OK == number(part[1]) && p.Operations == number(part[2]) && near(part[3], p.From) && near(part[4], p.To)
+		})
 	}},
 	{`^(\d+) operations? succeeds?, then none for the next (\S+)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		return slices.ContainsFunc(report.Outages, func(p scenarios.Period) bool {
@@ -70,7 +73,7 @@ var outageClaims = []claim{
 			return op.ReturnEvent == s.Event && op.Outcome == checker.OutcomeOK && op.Op == part[1] && op.Client == part[2]
 		})
 	}},
-	{`^Most of the (?:failed|slow) operations time out at (.*), which (?:is|are|has|have) (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most) (?:failed|slow) operations time out at (.*), which (?:is|are|has|have) (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		if strings.Contains(s.Text, "failed") && !mostFailed(r, report, s.At, func(e *sim.Event) bool {
 			caller := part[2] == "cut off" && slices.Contains(s.Nodes, e.Node) // a server that cannot reach others
@@ -93,16 +96,16 @@ var outageClaims = []claim{
 		}
 		return state.Up
 	}},
-	{`^Most of the (?:failed|slow) operations get the error (".*") from (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most) (?:failed|slow) operations get the error (".*") from (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		err, _ := e.Body.(error)
 		return err != nil && strconv.Quote(err.Error()) == part[1] && strings.Contains(part[2], e.Peer) && mostGet(r, report, s.At, err.Error())
 	}},
-	{`^Most of the slow operations wait longest at (.*) \((.*)\)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most) slow operations wait longest at (.*) \((.*)\)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return strings.Contains(part[1], e.Node)
 	}},
-	{`^Most of the (?:failed|slow) operations get no answer from (.*) in time\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most) (?:failed|slow) operations get no answer from (.*) in time\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		answers := map[uint64]time.Duration{}
 		r.Scan(1, true, func(e *sim.Event) bool {
@@ -118,15 +121,15 @@ var outageClaims = []claim{
 		}
 		return (strings.Contains(s.Text, "slow") || mostFailed(r, report, s.At, late)) && e.Kind == sim.KindWake && e.Call != 0 && strings.Contains(part[1], e.Peer)
 	}},
-	{`^Most of the slow operations wait longest before they try again\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, _ []string) bool {
+	{`^(?:Most of the|At first, most) slow operations wait longest before they try again\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, _ []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindWake && strings.HasPrefix(e.Text, "Sleep")
 	}},
-	{`^Most of the slow operations wait longest for a timer of (\S+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most) slow operations wait longest for a timer of (\S+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindTimer && e.Node == part[1]
 	}},
-	{`^Most of the failed operations send no request\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
+	{`^(?:Most of the|At first, most) failed operations send no request\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
 		i := slices.IndexFunc(report.History().Ops, func(op checker.Operation) bool { return op.ReturnEvent == s.Event })
 		spans, _ := r.Trace(report.History().Ops[i].CallEvent)
 		return !slices.ContainsFunc(spans, func(s *record.Span) bool { return s.Kind == record.SpanCall })
@@ -136,7 +139,7 @@ var outageClaims = []claim{
 		err, _ := e.Body.(error)
 		return err != nil && strconv.Quote(err.Error()) == part[3] && e.Peer == part[1] && e.Node == part[2]
 	}},
-	{`^(\S+) shows (.*): (\d+)\. Until (\S+), it was at most (\d+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(\S+) shows (.*): (\d+)\. (?:Until|Just before) (\S+), it was at most (\d+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		until, err := time.ParseDuration(part[4])
 		most, now, holds := number(part[5]), number(part[3]), err == nil
 		node := slices.IndexFunc(r.Nodes(), func(n record.Node) bool { return n.Name == part[1] })
@@ -146,14 +149,15 @@ var outageClaims = []claim{
 			if !ok {
 				v = number(state.Field(part[2]))
 			}
-			if state.At < until-10*time.Millisecond && v > most || state.Event == s.Event && v != now {
+			counts := strings.Contains(s.Text, "Until") || state.At > until-scenarios.Gap
+			if counts && state.At < until-10*time.Millisecond && v > most || state.Event == s.Event && v != now {
 				holds = false
 			}
 			return holds
 		})
 		return holds
 	}},
-	{`^From now on, each operation causes (\S+) requests instead of (\S+)\.$`, func(_ *record.Run, _ *scenarios.Report, _ scenarios.Sentence, part []string) bool {
+	{`^(?:From now on|For now), each operation causes (\S+) requests instead of (\S+)\.$`, func(_ *record.Run, _ *scenarios.Report, _ scenarios.Sentence, part []string) bool {
 		now, _ := strconv.ParseFloat(part[1], 64)
 		old, _ := strconv.ParseFloat(part[2], 64)
 		return now > old
@@ -341,7 +345,7 @@ func number(text string) int {
 // near reports whether a text is a rounded duration.
 func near(text string, d time.Duration) bool {
 	rounded, err := time.ParseDuration(text)
-	return err == nil && (rounded-d).Abs() <= 20*time.Millisecond
+	return err == nil && (rounded-d).Abs() <= max(20*time.Millisecond, d/200)
 }
 
 // succeeded counts the operations that succeeded after a time and before another.

@@ -143,32 +143,39 @@ func (o *outage) sayStops(group []stop, names []string) {
 	if o.ops[0].Outcome == checker.OutcomeOK {
 		what = "slow"
 	}
+	most := func(nodes []string, format string, args ...any) {
+		subject := "Most of the"
+		if o.partial {
+			subject = "At first, most"
+		}
+		o.say(90, first.event, nodes, "%s %s", subject, fmt.Sprintf(format, args...))
+	}
 	switch why := first.why; why {
 	case "":
 	case unsent:
-		o.say(90, first.event, nil, "Most of the failed operations %s.", why)
+		most(nil, "failed operations %s.", why)
 		o.lastError(first.event)
 	case late:
-		o.say(90, first.event, names, "Most of the %s operations get no answer from %s in time.", what, list(names))
+		most(names, "%s operations get no answer from %s in time.", what, list(names))
 	case down, paused, cut, busy:
 		o.worse = o.worse || why == busy
 		if len(names) > 1 {
 			why = strings.NewReplacer("is ", "are ", "has ", "have ").Replace(why)
 		}
-		o.say(90, first.event, names, "Most of the %s operations time out at %s, which %s.", what, list(names), why)
+		most(names, "%s operations time out at %s, which %s.", what, list(names), why)
 	case record.WaitTimer.String():
 		if e, _ := o.run.Event(first.event); e.Kind == sim.KindTimer {
-			o.say(90, first.event, nil, "Most of the slow operations wait longest for a timer of %s.", e.Node)
+			most(nil, "slow operations wait longest for a timer of %s.", e.Node)
 			return
 		}
-		o.say(90, first.event, names, "Most of the slow operations wait longest before they try again.")
+		most(names, "slow operations wait longest before they try again.")
 	default:
 		if why[0] == '"' {
-			o.say(90, first.event, names, "Most of the %s operations get the error %s from %s.", what, why, list(names))
+			most(names, "%s operations get the error %s from %s.", what, why, list(names))
 			o.passedOn(first.event, first.node)
 			return
 		}
-		o.say(90, first.event, names, "Most of the slow operations wait longest at %s (%s).", list(names), why)
+		most(names, "slow operations wait longest at %s (%s).", list(names), why)
 	}
 }
 
@@ -177,7 +184,7 @@ func (o *outage) sayStops(group []stop, names []string) {
 func (o *outage) passedOn(event uint64, node string) {
 	answer, _ := o.run.Event(event)
 	text := fmt.Sprint(answer.Body)
-	last := o.find(event, 1, func(e *sim.Event) bool {
+	last := o.find(event, o.first, func(e *sim.Event) bool {
 		err, failed := e.Body.(error)
 		return failed && arrives(e, node) && e.Answer && !strings.Contains(text, err.Error())
 	})
@@ -194,7 +201,7 @@ func (o *outage) lastError(event uint64) {
 		if _, failed := e.Body.(error); failed && e.Kind == sim.KindDeliver && e.Node == op.Node && e.Answer {
 			last = *e
 		}
-		return last.Number == 0
+		return last.Number == 0 && e.Number > o.first
 	})
 	if last.Number != 0 {
 		o.say(87, last.Number, []string{last.Peer, last.Node}, "%s answers %s with the error %q.", last.Peer, last.Node, fmt.Sprint(last.Body))

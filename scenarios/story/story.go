@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"regexp"
 	"slices"
 
@@ -15,17 +16,22 @@ import (
 // most is the number of sentences that a story can have.
 const most = 6
 
-// Tell returns the story of a run that failed or had an outage, or nil. It repeats the run, up to the failure,
-// to record it. The report must be that of this run.
+// Tell returns the story of a run that failed or harmed its clients, or nil. It repeats the run up to the trouble,
+// and records the part that the story needs. The report must be that of this run.
 func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, report *scenarios.Report) (*scenarios.Story, error) {
-	if report.Outcome() == sim.OK && waited(report) == nil {
+	harm := troubleOf(report)
+	if report.Outcome() == sim.OK && harm == nil {
 		return nil, nil
 	}
 	plain := &scenarios.Story{Rule: report.Reason}
 	if report.Hash == "" { // a process hung, and would hang again
 		return plain, nil
 	}
-	tape := record.New(record.Options{})
+	part := needed(report, harm)
+	tape, until := record.New(record.Options{From: part.first}), o.Until
+	if part.until > 0 && part.until < report.At {
+		o.Until = part.until
+	}
 	o.Observe = func(run *scenarios.Run) { tape.Watch(run.World) }
 	run, err := scenarios.NewRun(s, o)
 	if err != nil {
@@ -33,13 +39,7 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 	}
 	defer run.Close()
 	run.Start()
-	last := report.Event
-	if c := broken(report); c != nil && last != 0 {
-		for _, op := range c.Operations { // such as the other transactions of a circle
-			last = max(last, op.ReturnEvent)
-		}
-	}
-	stop := func() bool { return ctx.Err() != nil || last != 0 && tape.Events() > last }
+	stop := func() bool { return ctx.Err() != nil || tape.Events() > part.last && tape.Now() >= part.until }
 	if out := run.Pass(stop); out.Status == sim.Stuck && out.Stack != "" {
 		tape.Stop() // the process that hangs still owns the world
 		return plain, nil
@@ -48,42 +48,91 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	if run.World.Now() >= report.At {
-		if err := report.CheckRepeat(run.World); err != nil {
-			return nil, err
-		}
+	if err := checkRepeat(run, report); err != nil {
+		return nil, err
 	}
-	told := Of(tape, report)
+	run.Options.Until = until
+	told := of(tape, report, harm, nil)
 	if without := irrelevant(ctx, tape, run, report, told); without != nil {
-		told = of(tape, report, without)
+		told = of(tape, report, harm, without)
 	}
 	return told, ctx.Err()
 }
 
-// Of returns the story of a recorded run that failed or had an outage, or nil.
-func Of(run *record.Run, report *scenarios.Report) *scenarios.Story { return of(run, report, nil) }
+// needed returns the part of a run that its story needs.
+func needed(report *scenarios.Report, harm *trouble) window {
+	const causes = 200_000 // number of events before the first evidence, among which causes are sought
+	if harm != nil {
+		return harm.window
+	}
+	if report.Event == 0 {
+		return window{last: report.Events}
+	}
+	w := window{first: report.Event, last: report.Event}
+	if c := broken(report); c != nil {
+		for _, op := range c.Operations { // such as the other transactions of a circle
+			w.first, w.last = min(w.first, op.CallEvent), max(w.last, op.ReturnEvent)
+		}
+		for _, m := range c.Moments {
+			w.first = min(w.first, m.Event)
+		}
+	}
+	for _, b := range report.Breaches() {
+		w.first = min(w.first, b.Event)
+	}
+	w.first -= min(w.first, causes)
+	return w
+}
+
+// checkRepeat returns an error if a repetition differs from the reported run. If it has stopped early, its last
+// operation must have been called at the same event and time.
+func checkRepeat(run *scenarios.Run, report *scenarios.Report) error {
+	if run.World.Now() >= report.At {
+		return report.CheckRepeat(run.World)
+	}
+	again, first := run.Workload.Ops(), report.History().Ops
+	if len(again) == 0 || len(first) == 0 {
+		return nil
+	}
+	last := again[len(again)-1]
+	same := func(op checker.Operation) bool { return op.CallEvent == last.CallEvent && op.Call == last.Call }
+	if last.CallEvent >= first[0].CallEvent && !slices.ContainsFunc(first, same) { // a long run forgets operations
+		return fmt.Errorf("the system is not deterministic: a second run differs from the first by event %d", last.CallEvent)
+	}
+	return nil
+}
+
+// Of returns the story of a recorded run that failed or harmed its clients, or nil.
+func Of(run *record.Run, report *scenarios.Report) *scenarios.Story {
+	return of(run, report, troubleOf(report), nil)
+}
 
 // of tells a story without the faults that begin at some events.
-func of(run *record.Run, report *scenarios.Report, without map[uint64]bool) *scenarios.Story {
-	if report.Outcome() == sim.OK && waited(report) == nil {
+func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool) *scenarios.Story {
+	if report.Outcome() == sim.OK && harm == nil {
 		return nil
 	}
 	d := draft{run: run, report: report}
 	t := &telling{draft: d, faults: faultsOf(report, without), end: run.Events()}
+	if harm != nil {
+		t.end = harm.last
+	}
 	c := broken(report)
 	if c == nil && report.Outcome() == sim.Crashed {
 		c = &scenarios.Result{Reason: report.Reason, Event: cmp.Or(report.Event, run.Events()), Nodes: crashed.FindStringSubmatch(report.Reason)}
 		c.Nodes = c.Nodes[min(1, len(c.Nodes)):]
 	}
-	t.breach(c)
+	about := cmp.Or(c, &scenarios.Result{})
+	if c == nil && harm != nil {
+		about.Operations = harm.ops
+	}
+	t.breach(about)
 	if c != nil && c.Event == 0 && len(c.Nodes) == 1 { // it may be behind
 		t.fails(c.Nodes[0])
 	}
 	switch {
-	case c == nil:
-		t.outage(waited(report))
-	case c.Check == "progress" || c.Check == "objectives":
-		t.outage(c.Operations)
+	case c == nil || isAboutService(c):
+		t.outage(harm)
 	case len(c.Operations) > 0 && c.Event != 0 && c.Event == c.Operations[0].ReturnEvent:
 		t.end = c.Event
 		for _, m := range c.Moments {

@@ -78,6 +78,7 @@ func (r *Run) Trace(operation uint64) (spans []*Span, complete bool) {
 		}
 	}
 	for n := operation; end < 0 || t.now <= end+lingers; n++ {
+		n = r.nextOfTrace(n, operation, end)
 		e, ok := r.Event(n)
 		if !ok && r.ended(n) {
 			break
@@ -85,17 +86,40 @@ func (r *Run) Trace(operation uint64) (spans []*Span, complete bool) {
 			return nil, false
 		}
 		c := r.Context(n)
-		switch e.Kind {
-		case sim.KindCrash, sim.KindPause, sim.KindResume, sim.KindBoot, sim.KindNote, sim.KindAct: // these concern all operations
+		if concernsAll(e.Kind) {
 			t.add(&e, c)
-		default:
-			if t.now = e.At; c.Root == operation {
-				t.add(&e, c)
-			}
+		} else if t.now = e.At; c.Root == operation {
+			t.add(&e, c)
 		}
 	}
 	t.Finish()
 	return spans, true
+}
+
+// concernsAll reports whether an event of this kind is part of the traces of all operations.
+func concernsAll(k sim.Kind) bool {
+	switch k {
+	case sim.KindCrash, sim.KindPause, sim.KindResume, sim.KindBoot, sim.KindNote, sim.KindAct:
+		return true
+	}
+	return false
+}
+
+// nextOfTrace passes over the events of other operations, within one chunk. End is when the operation
+// returned, or negative.
+func (r *Run) nextOfTrace(n, operation uint64, end time.Duration) uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.past(n) == nil {
+		return n
+	}
+	c := r.chunks[chunkOf(n)]
+	for i := int(n - c.begin); i+1 < min(len(c.entries), len(c.contexts)); i, n = i+1, n+1 {
+		if x := &c.entries[i]; uint64(c.contexts[i].root) == operation || concernsAll(x.kind) || end >= 0 && x.at > end+lingers {
+			break
+		}
+	}
+	return n
 }
 
 // ended reports whether the run ended before an event.

@@ -19,6 +19,9 @@ type Options struct {
 	// Latest forgets everything about dropped events, and the operations that ended before. So a record of a
 	// long run stays small.
 	Latest bool
+	// From is the first event that is needed. Earlier ones may count as dropped, and cost little time and memory.
+	// It cannot be combined with Base or Replay.
+	From uint64
 	// Replay starts the same run again in a new world, so that dropped events can be recorded again. It
 	// is called from another goroutine. If it is nil, dropped events are lost.
 	Replay func() (w *sim.World, end func(), err error)
@@ -39,6 +42,12 @@ func New(o Options) *Run {
 	}
 	r := &Run{options: o, index: map[string]int16{}, procs: []string{""}, procID: map[string]uint32{"": 0}}
 	r.recorder = &recorder{watcher: watcher{run: r}, tree: NewTree(depth, r.isClient), flying: map[uint64]*Message{}}
+	if o.From > chunkSize {
+		if o.Base != nil || o.Replay != nil {
+			panic("record: Options.From cannot be combined with Base or Replay")
+		}
+		r.recorder.from = first(chunkOf(o.From))
+	}
 	if o.Base != nil {
 		o.Base.mu.Lock()
 		defer o.Base.mu.Unlock()
@@ -55,7 +64,9 @@ func (r *Run) Watch(w *sim.World) {
 	defer r.mu.Unlock()
 	r.recorder.enter(w)
 	for n := r.events + 1; n <= w.Events(); n++ { // nobody observed the construction of the world
-		r.recorder.append(&sim.Event{Number: n})
+		if e := (&sim.Event{Number: n}); n > r.recorder.from || !r.recorder.skip(e) {
+			r.recorder.append(e)
+		}
 	}
 	w.Observe(r.recorder)
 }
@@ -81,12 +92,13 @@ type recorder struct {
 	copied uint64              // the last event that came from another run
 	hash   uint64              // of that run after hashAt
 	hashAt uint64
+	from   uint64 // the first event of the first chunk that has its events; 0 if all have them
 }
 
 // Event records an event.
 func (rec *recorder) Event(e *sim.Event) {
 	r := rec.run
-	if r.stopped.Load() {
+	if r.stopped.Load() || e.Number <= rec.from && rec.skips(e) {
 		return
 	}
 	if e.Number <= rec.copied {
