@@ -242,19 +242,7 @@ func result(report *scenarios.Report) Sentence {
 			}
 		}
 	}
-	if st := report.Staleness(); st != nil && st.Stale > 0 {
-		allowed := ""
-		if report.Outcome() == sim.OK {
-			allowed = ", and this scenario allows that"
-		}
-		facts = append(facts, fmt.Sprintf("%d of %d reads returned old data%s.", st.Stale, st.Reads, allowed))
-	}
-	if report.Lost != nil && *report.Lost > 0 {
-		facts = append(facts, "Lost: "+record.Count(*report.Lost, "acknowledged write")+".")
-	}
-	if report.Longest > scenarios.Gap {
-		facts = append(facts, fmt.Sprintf("For %s, no client got an answer.", record.Duration(report.Longest)))
-	}
+	facts = append(facts, report.Harm()...)
 	if report.Outcome() == sim.OK {
 		facts = append(facts, story.Evidence(report)...)
 	}

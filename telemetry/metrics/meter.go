@@ -33,8 +33,7 @@ type Meter struct {
 	order   []*node
 	calls   map[uint64]bool // calls in flight
 	serving map[uint64]request
-	working map[uint64]*node // where a process computes, by its ID
-	log     int              // number of entries of the fault log that are counted
+	log     int // number of entries of the fault log that are counted
 	errors  map[string]bool
 	measure []scenarios.Measure
 }
@@ -42,12 +41,9 @@ type Meter struct {
 // node is what the meter keeps of a node, besides its state in the record.
 type node struct {
 	*sim.Node
-	index int           // in the record
-	disk  bool          // the node has used its disk
-	open  int           // operations in flight, of a client
-	busy  int           // processes that compute
-	since time.Duration // when held was last updated
-	held  time.Duration // CPU time until then, summed over the cores
+	index int  // in the record
+	disk  bool // the node has used its disk
+	open  int  // operations in flight, of a client
 }
 
 // request is a request that a node has received and not answered yet.
@@ -66,7 +62,7 @@ func Watch(r *scenarios.Run, every time.Duration) *Meter {
 		panic(fmt.Sprintf("metrics: every %v, expected a multiple of %v", every, Least))
 	}
 	m := &Meter{
-		run: r, record: record.New(record.Options{Events: 1, Latest: true}), name: telemetry.Describe(r).Name, every: every, nodes: map[string]*node{}, calls: map[uint64]bool{}, serving: map[uint64]request{}, working: map[uint64]*node{},
+		run: r, record: record.New(record.Options{Events: 1, Latest: true}), name: telemetry.Describe(r).Name, every: every, nodes: map[string]*node{}, calls: map[uint64]bool{}, serving: map[uint64]request{},
 		errors: map[string]bool{},
 	}
 	for i := range m.tables {
@@ -131,8 +127,6 @@ func (m *Meter) Event(e *sim.Event) {
 		m.add(nodeBoots, 1, e.Node)
 	case sim.KindCrash:
 		m.crashed(e)
-	case sim.KindWork, sim.KindWorkEnd, sim.KindKill:
-		m.worked(e)
 	case sim.KindDisk, sim.KindDiskEnd:
 		m.countDisk(e)
 	default:
@@ -158,37 +152,17 @@ func (m *Meter) countOperation(op *record.Operation) {
 func (m *Meter) crashed(e *sim.Event) {
 	n := m.node(e.Node)
 	m.add(nodeCrashes, 1, e.Node)
-	n.update(e.At)
-	n.busy, n.open = 0, 0
-	maps.DeleteFunc(m.working, func(_ uint64, at *node) bool { return at == n })
+	n.open = 0
 	maps.DeleteFunc(m.serving, func(_ uint64, r request) bool { return r.node == e.Node })
 }
 
-// update adds the CPU time since the last update.
-func (n *node) update(now time.Duration) {
-	n.held += time.Duration(n.busyCores()) * (now - n.since)
-	n.since = now
-}
-
-// busyCores returns how many cores are busy. More processes can share them in time slices.
-func (n *node) busyCores() int {
-	cores, _ := n.Cores()
-	return min(n.busy, cores)
-}
-
-func (m *Meter) worked(e *sim.Event) {
-	n := m.node(e.Node)
-	n.update(e.At)
-	switch e.Kind {
-	case sim.KindWork:
-		n.busy++
-		m.working[e.ProcID] = n
-	default:
-		if m.working[e.ProcID] != nil {
-			n.busy--
-			delete(m.working, e.ProcID)
-		}
+// cpuTime returns the CPU time that the node had used at a time since the previous event, after which it had state s.
+func (n *node) cpuTime(s *record.State, at time.Duration) time.Duration {
+	used, _ := n.CPUTime()
+	if s.Up && !s.Paused {
+		used -= time.Duration(s.Busy) * max(0, n.World().Now()-at)
 	}
+	return used
 }
 
 // countDisk counts disk operations.

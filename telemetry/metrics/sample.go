@@ -36,11 +36,10 @@ func (m *Meter) sample(n *node, s *record.State, at time.Duration) {
 	m.set(nodePaused, number(s.Paused), name)
 	m.set(clockError, s.ClockErrorAt(at).Seconds(), name)
 	m.set(inboxLength, float64(s.Inbox), name)
-	n.update(at)
 	m.set(cpuCores, float64(s.Cores), name)
 	m.set(cpuBusy, float64(s.Busy), name)
 	m.set(cpuQueue, float64(s.WorkQueue), name)
-	m.tables[cpuTime].get(name).now[0] = float64(n.held)
+	m.tables[cpuTime].get(name).now[0] = float64(n.cpuTime(s, at))
 	if n.disk {
 		m.set(diskQueue, float64(s.DiskQueue), name)
 	}

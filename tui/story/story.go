@@ -187,6 +187,7 @@ func (s *Screen) play(passed time.Duration) {
 // told is what is known about a run.
 type told struct {
 	asked bool // the sentences are there, or will be soon
+	harm  string
 	scenarios.Story
 }
 
@@ -209,7 +210,7 @@ func (s *Screen) ask() {
 		if report == nil || about.asked {
 			continue
 		}
-		about.asked = true
+		about.asked, about.harm = true, strings.Join(report.Harm(), " ")
 		s.player.Background(func(context.Context) func() {
 			found := story.Of(t.Run, report)
 			if found == nil {
@@ -313,6 +314,12 @@ func (s *Screen) drawSentences(c *draw.Canvas) {
 	if about.Rule != "" && !slices.ContainsFunc(about.Sentences, repeated) {
 		lines = append(lines, line{"", -1, false})
 		for _, text := range draw.Wrap("✗ "+about.Rule, c.Width()) {
+			lines = append(lines, line{text, -1, false})
+		}
+	}
+	if about.harm != "" {
+		lines = append(lines, line{"", -1, false})
+		for _, text := range draw.Wrap(about.harm, c.Width()) {
 			lines = append(lines, line{text, -1, false})
 		}
 	}
