@@ -21,7 +21,7 @@ const mostGCPercent = 800
 var currentHeapPolicy atomic.Pointer[heapPolicy]
 
 // heapOfOneRun saves memory.
-func heapOfOneRun() *heapPolicy { return &heapPolicy{headroom: 32 << 20, leastPercent: 40} }
+func heapOfOneRun() *heapPolicy { return &heapPolicy{headroom: 32 << 20, leastPercent: 25} }
 
 // heapOfManyRuns saves time, with a run on each core.
 func heapOfManyRuns() *heapPolicy {

@@ -95,10 +95,12 @@ func (f *follower) forgot() bool { return f != nil && f.forgets && f.digest != 0
 // condense adds operations to the digest. Then the workload can forget them.
 func (f *follower) condense(r *Run) {
 	ops := r.Workload.Ops()[f.digested:f.added]
+	restore := r.hideErrors(ops)
 	f.digest = sim.Digest(struct {
 		earlier uint64
 		ops     []checker.Operation
-	}{f.digest, r.withoutErrors(ops)})
+	}{f.digest, ops})
+	restore()
 	f.digested = f.added
 	r.clients.add(ops, r.marks())
 	if f.forgets {

@@ -43,17 +43,21 @@ func (list *errorCounts) add(op *checker.Operation) {
 	}
 }
 
-// withoutErrors returns operations as the hash of a run sees them: a better text for an error must not change it.
-// The errors in a driven run come from the code under test, so they count.
-func (r *Run) withoutErrors(ops []checker.Operation) []checker.Operation {
-	if r.driver != nil || !slices.ContainsFunc(ops, func(op checker.Operation) bool { return op.Error != "" }) {
-		return ops
+// hideErrors removes the errors of operations while they are hashed: a better text must not change the hash of a run.
+// The errors in a driven run come from the code under test, so they stay.
+func (r *Run) hideErrors(ops []checker.Operation) (restore func()) {
+	if r.driver != nil {
+		return func() {}
 	}
-	ops = slices.Clone(ops)
+	texts := make([]string, len(ops))
 	for i := range ops {
-		ops[i].Error = ""
+		texts[i], ops[i].Error = ops[i].Error, ""
 	}
-	return ops
+	return func() {
+		for i, text := range texts {
+			ops[i].Error = text
+		}
+	}
 }
 
 // Harm says what the clients suffered, whatever the checks say, in one sentence for each kind of harm: lost writes,

@@ -230,11 +230,13 @@ func (r *Run) count(rep *Report) {
 	w := r.World
 	rep.At, rep.Events, rep.Messages, rep.eventHash = w.Now(), w.Events(), w.Messages(), w.Hash()
 	rep.history.Ops = r.Workload.History().Ops
-	rep.Hash = rep.hash(0, r.withoutErrors(rep.history.Ops))
+	restore := r.hideErrors(rep.history.Ops)
+	rep.Hash = rep.hash(0, rep.history.Ops)
 	if f := r.follower; f != nil {
-		rep.Hash = rep.hash(f.digest, r.withoutErrors(rep.history.Ops[f.digested:]))
+		rep.Hash = rep.hash(f.digest, rep.history.Ops[f.digested:])
 		rep.forgot = f.forgot()
 	}
+	restore()
 	rep.Timeline, rep.breaches = r.timeline(), r.Cluster.breaches
 	for _, m := range rep.Timeline {
 		if m.Who == "fault" && !strings.HasPrefix(m.Text, "skipped ") {

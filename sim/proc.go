@@ -85,7 +85,11 @@ func (p *Proc) World() *World { return p.w }
 func (w *World) newProc(n *Node, name string) *Proc {
 	// A Proc is never reused: the program can still have it, and using it must be an error.
 	if len(w.spareProcs) == 0 {
-		w.spareProcs = make([]Proc, 16) // cheaper than one at a time
+		batch := 16 // cheaper than one at a time
+		if len(w.procs) > 1<<14 {
+			batch = 1 // a process in a long queue would keep the ended ones of its batch in memory
+		}
+		w.spareProcs = make([]Proc, batch)
 	}
 	p := &w.spareProcs[0]
 	w.spareProcs = w.spareProcs[1:]
