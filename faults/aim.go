@@ -36,9 +36,19 @@ func (d *denseStorm) consider(o occurrence) {
 		lag := d.logUniform(100*time.Microsecond, longestLag)
 		d.appoint(now, func() { d.interrupt(o, When{At: d.soon(lag)}) })
 	case exact && (o.verb == reaches || d.rand.Bool(0.5)):
-		d.interrupt(o, When{At: now, After: Condition{moment: d.momentOf(o)}})
+		d.interruptHere(o)
 	default:
 		d.appoint(now, func() { d.interrupt(o, When{At: d.soon(0)}) })
+	}
+}
+
+// interruptHere adds a fault that begins before the node's code continues.
+func (d *denseStorm) interruptHere(o occurrence) {
+	w := d.plan.watch()
+	before := len(w.waiters)
+	d.interrupt(o, When{At: d.world.Now(), After: Condition{moment: d.momentOf(o)}})
+	for _, x := range w.waiters[before:] {
+		x.count = x.times - 1 // in a saved run, it sees the earlier occurrences of this instant
 	}
 }
 

@@ -143,7 +143,7 @@ func (d *denseStorm) victim() string {
 
 // interrupt adds one of the seed's interruptions around a node, if one has a target and fits the budget.
 func (d *denseStorm) interrupt(o occurrence, when When) {
-	if d.world.Now() < max(d.quietUntil, d.restUntil) || !d.known[o.node] || !d.world.Lookup(o.node).Up() {
+	if d.world.Now() < max(d.quietUntil, d.restUntil) || !slices.Contains(d.servers, o.node) || !d.world.Lookup(o.node).Up() {
 		return
 	}
 	const tries = 3
@@ -151,7 +151,9 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 		x := sim.Pick(d.rand, d.interruptions)
 		step, uses := x.draw(d, o)
 		when.For = d.logUniform(d.longest/10, d.longest)
-		if x.shortest < timeout && d.rand.Bool(d.brief) {
+		if x.shortest == timeout {
+			when.For = d.rand.Duration(d.longest/4, d.longest)
+		} else if d.rand.Bool(d.brief) {
 			when.For = d.logUniform(min(x.shortest, d.longest/10), d.longest/10)
 		}
 		if step != nil && d.inject(Fault{When: when, Step: step}, uses) {

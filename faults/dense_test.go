@@ -1,12 +1,14 @@
 package faults_test
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 const denseLength = 3 * time.Second
@@ -73,5 +75,31 @@ func TestDenseStormKeepsBudgetAndFamilies(t *testing.T) {
 	}
 	if most != 2 {
 		t.Errorf("at most %d of 5 servers were down, want 2", most)
+	}
+}
+
+func TestDenseStormStrikesBetweenTwoWrites(t *testing.T) {
+	storm := faults.DefaultStorm
+	storm.Dense, storm.Budget.Down = true, faults.AllServers
+	later := 0
+	for seed := range uint64(20) {
+		c := &toy{}
+		c.fill(t, seed, 1, func(p *sim.Proc) {
+			for f, err := p.Open("wal"); err == nil; p.Sleep(beat) {
+				err = errors.Join(f.Append(p, []byte("head")), f.Append(p, []byte("body")))
+			}
+		})
+		plan := faults.NewPlan(c)
+		plan.AddStorm(&storm, denseLength)
+		c.w.Run(denseLength)
+		for _, f := range plan.Drawn() {
+			if !slices.ContainsFunc(plan.Log(), func(e faults.LogEntry) bool { return e.Fault == f.String() && e.At == f.At }) {
+				t.Errorf("seed %d: %s did not begin at its time", seed, f)
+			}
+		}
+		later += strings.Count(plan.Drawn().String(), "writes wal 2 times")
+	}
+	if later == 0 {
+		t.Error("no fault followed the second write of an instant")
 	}
 }

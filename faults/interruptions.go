@@ -174,27 +174,33 @@ func (d *denseStorm) reboot(node string) {
 
 func mayShift(d *drawer) bool { return len(d.servers) >= 3 && d.maxDown() >= bridgeOut(len(d.servers)) }
 
-// holdMinority holds the messages between the largest minority and the other servers, among them the node.
+// holdMinority holds the messages between the largest minority and the other servers. The first of these is the
+// server with the first role, such as the leader, or else the node.
 func holdMinority(d *denseStorm, o occurrence) (Step, usage) {
+	if len(d.roles) > 0 {
+		if names := d.cluster.Role(d.roles[0]); len(names) == 1 && slices.Contains(d.servers, names[0]) {
+			o = occurrence{node: names[0]}
+		}
+	}
 	if d.peerOf(o) == "" {
 		return nil, usage{}
 	}
-	minority := d.shuffled(d.serversExcept(o.node))[:bridgeOut(len(d.servers))]
-	return act("hold", between(named(minority), "<->", named(d.serversExcept(minority...)))), outOf(minority...)
+	order := append([]string{o.node}, d.shuffled(d.serversExcept(o.node))...)
+	many, few := order[:len(order)/2+1], order[len(order)/2+1:]
+	return act("hold", between(named(few), "<->", named(many))), outOf(few...)
 }
 
 // shiftMajority lets the minority become the majority when its messages are released: one server changes sides, and
 // mostly restarts. Two quorums then share only this server, and safety rests on what it remembers. Some clients
 // never reach the old side, so both sides get requests.
-func shiftMajority(d *denseStorm, o occurrence, f Fault) {
-	minority := d.serversOf(f.Step.(Action).Target.Groups[0]).names
-	pivot := sim.Pick(d.rand, d.serversExcept(append(minority, o.node)...))
-	old := d.serversExcept(append(minority, pivot)...)
+func shiftMajority(d *denseStorm, _ occurrence, f Fault) {
+	many := d.serversOf(f.Step.(Action).Target.Groups[1]).names
+	old, pivot := many[:len(many)-1], many[len(many)-1]
 	length := d.logUniform(d.longest/10, d.longest)
 	d.quietUntil = f.At + f.For + length/2
 	if len(d.clients) > 1 && d.usesFamily("client") {
-		some := d.shuffled(d.clients)[:(len(d.clients)+1)/2]
-		step := act("lookup-failure", between(named(some), "->", named(d.serversExcept(minority...))))
+		some := d.clients[:len(d.clients)/2]
+		step := act("lookup-failure", between(named(some), "->", named(many)))
 		d.inject(Fault{When: When{At: d.soon(0), For: f.For + length}, Step: step}, usage{clients: 1})
 	}
 	at := func(offset time.Duration) time.Duration { return d.soon(max(f.At+f.For+offset-d.world.Now(), 0)) }
