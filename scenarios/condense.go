@@ -78,9 +78,11 @@ func (r *Report) mergedPhases() []Phase {
 		all.OK += p.OK
 		all.Failed += p.Failed
 		all.Unknown += p.Unknown
+		all.Pending += p.Pending
 		all.Unavailable += p.Unavailable
 		all.Max = max(all.Max, p.Max)
 	}
+	all.Goodput = float64(all.OK) / max(all.To-all.From, 1).Seconds()
 	if ops := r.history.Ops; !r.forgot {
 		var latencies Latencies
 		for _, op := range ops[calledBefore(ops, all.From):calledBefore(ops, all.To)] {
