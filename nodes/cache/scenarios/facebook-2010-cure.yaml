@@ -11,4 +11,4 @@ faults:
 checks: [acknowledged-writes]
 run: 55s
 settle: 3s
-expect: ok
+expect: unknown # clients only read, so the check is not tested: the result is in the numbers

@@ -11,7 +11,7 @@ faults:
 checks: [acknowledged-writes]
 run: 55s
 settle: 3s
-expect: ok
+expect: unknown # clients only read, so the check is not tested: the result is in the numbers
 published:
   incident: Facebook deletes its cache
   year: 2010
