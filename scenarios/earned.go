@@ -50,6 +50,13 @@ func (r *Run) isSafety(res Result) bool { return !r.Scenario.System.check(res.Ch
 // judgesAnswers reports whether a check compares the answers that clients got.
 func judgesAnswers(res Result) bool { return res.History != nil }
 
+// sawAllWrites reports whether a check has found the acknowledged writes inside the servers, which needs no reads.
+func (r *Run) sawAllWrites(rep *Report) bool {
+	return slices.ContainsFunc(rep.Checks, func(res Result) bool {
+		return res.Verdict == checker.OK && res.Chances != nil && r.Scenario.System.check(res.Check).Lost != nil
+	})
+}
+
 // noneTested lists the chosen checks with their reasons. It returns "" if one of them is ok, or if there is none.
 func noneTested(results []Result, chosen func(Result) bool) string {
 	const most = 3
@@ -93,7 +100,7 @@ func (r *Run) blindSpots(rep *Report) []string {
 		list = append(list, "no client got an answer for most of the run")
 	}
 	tested := func(res Result) bool { return judgesAnswers(res) && res.Verdict == checker.OK }
-	if rep.status == sim.OK && slices.ContainsFunc(rep.Checks, tested) && r.hidesLoss() {
+	if rep.status == sim.OK && slices.ContainsFunc(rep.Checks, tested) && !r.sawAllWrites(rep) && r.hidesLoss() {
 		list = append(list, noReadAcross)
 	}
 	for _, role := range r.Scenario.System.Roles {
@@ -109,7 +116,11 @@ func (r *Run) blindSpots(rep *Report) []string {
 func (r *Run) doubt(rep *Report) string {
 	s := r.Scenario
 	isSaved := func(res Result) bool { return res.Check == s.Check }
-	if why := cmp.Or(noneTested(rep.Checks, isSaved), noneTested(rep.Checks, judgesAnswers)); why != "" {
+	why := noneTested(rep.Checks, isSaved)
+	if !r.sawAllWrites(rep) {
+		why = cmp.Or(why, noneTested(rep.Checks, judgesAnswers))
+	}
+	if why != "" {
 		return "no chance to fail: " + why
 	}
 	matters := func(res Result) bool {

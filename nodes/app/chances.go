@@ -12,7 +12,7 @@ var subjects = map[string]struct {
 	chance  string
 	applies func(s *deployed) bool // nil: all
 }{
-	atMostOnce: {"request that is marked once", func(s *deployed) bool {
+	atMostOnce: {"request with the mark once", func(s *deployed) bool {
 		return s.store == nil && slices.ContainsFunc(s.requests, func(r *request) bool { return r.once })
 	}},
 	retryBudget:     {"retry", func(s *deployed) bool { return s.Budget > 0 && (s.Tries > 1 || s.Hedge > 0) }},

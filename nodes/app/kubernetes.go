@@ -116,7 +116,7 @@ func (a *app) addKube(s *scenarios.System) {
 	}...)
 	s.Checks = append(s.Checks, scenarios.Check{
 		Name: "rolling-update", Claim: "Kubernetes keeps within the limits of a rolling update",
-		Chance: "step that creates or deletes pods",
+		Chance: "step that created or deleted pods",
 		Judge:  func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).kube.Excess },
 	}, scenarios.Check{
 		Name: "stable-names", Claim: "a pod with a stable name starts only when the one before it has stopped",
