@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -31,10 +32,37 @@ var printedTypes = map[string]reflect.Type{
 	"lesson":  reflect.TypeFor[[]class.Graded](),
 	"museum":  reflect.TypeFor[[]museum.Replay](),
 	"odds":    reflect.TypeFor[scenarios.Odds](),
-	"prove":   reflect.TypeFor[scenarios.Summary](),
+	"prove":   reflect.TypeFor[proof](),
 	"run":     reflect.TypeFor[scenarios.Report](),
 	"shrink":  reflect.TypeFor[shrunkFile](),
 	"sweep":   reflect.TypeFor[scenarios.Summary](),
+}
+
+// A command that begins to print another type has keys that its table lacks.
+func TestReferenceHasPrintedKeys(t *testing.T) {
+	page := &jsonPage{manualPage: &manualPage{t: t}, comments: map[string]map[string]string{}}
+	for _, line := range []string{
+		"alerts testdata/rules.yml echo/calm",
+		"check testdata/stale.jsonl",
+		"compare echo/calm --seeds 1",
+		"odds echo/restarts --mutant unsynced --futures 2",
+		"prove echo/calm --from 7 --below 50%",
+		"run echo/calm",
+		"sweep echo/calm --seeds 1",
+	} {
+		args := strings.Fields(line + " --json")
+		_, out, errs := orrery(args...)
+		var printed map[string]any
+		if err := json.Unmarshal([]byte(out), &printed); err != nil {
+			t.Errorf("%s: %v\n%s", line, err, errs)
+		}
+		for _, row := range page.keys(printedTypes[args[0]]) {
+			delete(printed, row[0])
+		}
+		for key := range printed {
+			t.Errorf("%s prints the key %q: correct its type in printedTypes", args[0], key)
+		}
+	}
 }
 
 // ownEncodings are the keys of the types that have a method MarshalJSON.

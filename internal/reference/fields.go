@@ -101,8 +101,6 @@ var Fields = []Field{
 	{"workload.stages.to", "the same rate", "operations per second at its end"},
 
 	{"storm.budget", Required, "what the system claims to survive; a storm does nothing that the budget leaves out"},
-	{"storm.dense", "false", "adds several short faults a second, and lets the seed vary the world"},
-	{"storm.vary", "all", "with dense: a list of the parts of the world that the seed draws"},
 	{"storm.dense", "false", "true adds several faults a second, aims them at moments, and lets the seed draw the world"},
 	{"storm.vary", "all that the file leaves open", "what a dense storm draws: nodes, knobs, latency, kind, keys, every, reads"},
 	{"storm.families", "all within the budget", "a list of families of faults, such as [partition, crash]"},

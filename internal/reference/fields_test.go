@@ -45,7 +45,10 @@ func TestFieldsMatchParser(t *testing.T) {
 			t.Errorf("the parser accepts %s: describe it in internal/reference/fields.go", path)
 		}
 	}
-	for _, f := range Fields {
+	for i, f := range Fields {
+		if slices.ContainsFunc(Fields[:i], func(other Field) bool { return other.Path == f.Path }) {
+			t.Errorf("the reference describes %s twice", f.Path)
+		}
 		if !slices.Contains(paths, f.Path) {
 			t.Errorf("the reference describes %s, which the parser does not accept", f.Path)
 		}
