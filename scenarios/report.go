@@ -10,6 +10,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/crash"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -187,6 +188,9 @@ func (r *Run) Judge(out sim.Outcome) *Report {
 		r.count(rep)
 	}
 	r.identify(rep)
+	if place := (&crash.Panic{Message: rep.Reason, Stack: rep.Stack}).InEngine(); place != "" {
+		rep.Notes = append(rep.Notes, "Orrery itself panicked, at "+place+": unless the system passed it nil, please report this bug")
+	}
 	return rep
 }
 

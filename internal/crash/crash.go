@@ -4,6 +4,7 @@ package crash
 
 import (
 	"fmt"
+	"path"
 	"regexp"
 	"runtime/debug"
 	"strings"
@@ -51,6 +52,25 @@ func (p *Panic) Foreign() string {
 		library := strings.Contains(place, "@v") || strings.Contains(place, "/vendor/")
 		if !library && !strings.HasPrefix(function, module) && function != "main.main" && !isStandard(function) {
 			return place
+		}
+	}
+	return ""
+}
+
+// engine matches the functions of Orrery that belong to no simulated system.
+var engine = regexp.MustCompile(`^github\.com/orrery-sim/orrery/(sim|checker|faults|scenarios|internal/wasm)[./]`)
+
+// InEngine returns the place of a runtime error in Orrery's engine, or "". The engine's other panics report misuse.
+func (p *Panic) InEngine() string {
+	first := strings.LastIndex(p.Stack, "\npanic(")
+	if first < 0 || !strings.Contains(p.Message, "runtime error") {
+		return ""
+	}
+	for _, f := range frame.FindAllStringSubmatch(p.Stack[first:], -1) {
+		if function, place := f[1], f[2]; engine.MatchString(function) && !strings.Contains(place, "_test.go") {
+			return path.Base(place)
+		} else if !isStandard(function) {
+			break
 		}
 	}
 	return ""

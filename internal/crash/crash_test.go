@@ -21,6 +21,20 @@ func TestGroup(t *testing.T) {
 	g.Wait()
 }
 
+func TestInEngine(t *testing.T) {
+	const kernel, user = "github.com/orrery-sim/orrery/sim.f()\n\tsim/proc.go:1\n", "example.com/lock.f()\n\tlock.go:2\n"
+	const head = kernel + "panic({0x1})\n\truntime/panic.go:3\n"
+	for p, want := range map[Panic]string{
+		{"runtime error: index out of range", head + kernel + user}: "proc.go:1",
+		{"runtime error: index out of range", head + user + kernel}: "",
+		{"sim: handlers must not block", head + kernel + user}:      "",
+	} {
+		if got := p.InEngine(); got != want {
+			t.Errorf("%v: %q, expected %q", p, got, want)
+		}
+	}
+}
+
 func TestForeign(t *testing.T) {
 	for frame, want := range map[string]string{
 		"example.com/lock.(*server).place(0x1)\n\tlock/system.go:7 +0x1d":    "lock/system.go:7",
