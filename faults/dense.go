@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 	"time"
@@ -69,7 +70,9 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 }
 
 // Drawn returns the faults that dense storms have drawn so far. In place of the storms, they give the same run.
-func (p *Plan) Drawn() Schedule { return slices.Clone(p.drawn) }
+func (p *Plan) Drawn() Schedule {
+	return slices.SortedStableFunc(slices.Values(p.drawn), func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
+}
 
 // drawCharacter draws what distinguishes the storms of different seeds.
 func (d *denseStorm) drawCharacter() {
@@ -158,7 +161,8 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 		}
 		if step != nil && d.inject(Fault{When: when, Step: step}, uses) {
 			if x.sequel != nil {
-				x.sequel(d, o, d.drawn[len(d.drawn)-1].fault)
+				f := d.drawn[len(d.drawn)-1].fault
+				d.appoint(d.world.Now(), func() { x.sequel(d, o, f) })
 			}
 			if d.unanswered++; d.unanswered >= d.patience && d.hasServed {
 				d.restUntil = d.world.Now() + d.MaxDuration
@@ -186,6 +190,9 @@ func (d *denseStorm) soon(lag time.Duration) time.Duration {
 
 // inject schedules a fault, shortened to the end of the storm. It reports whether time and budget allowed it.
 func (d *denseStorm) inject(f Fault, uses usage) bool {
+	if f.After.isZero() && d.world.Current() != 0 {
+		panic("faults: a timed fault is drawn within an event, so it would have another cause in a saved run")
+	}
 	if f.For = min(max(f.For, time.Millisecond), d.end-f.At).Truncate(time.Millisecond); f.For <= 0 {
 		return false
 	}
