@@ -156,7 +156,7 @@ func TestResultJSON(t *testing.T) {
 		t.Fatal(err)
 	}
 	const want = `{"check":"linearizable","model":"register","claim":"every operation takes effect at one moment between its call and its return",` +
-		`"verdict":"violated","operations":1,"open":0,"failed":0,"keys":1,"steps":1,"violated_keys":[""],` +
+		`"verdict":"violated","operations":1,"open":0,"failed":0,"keys":1,"steps":1,"chances":0,"evidence":"no write succeeded","violated_keys":[""],` +
 		`"violation":{"key":"","operation":{"index":0,"client":0,"op":"read","output":5,"call":0,"return":1,"outcome":"ok"},` +
 		`"why":"read by client 0 returned 5 at position 1, but nothing had written 5 by then","could":[null],"contradicts":[],` +
 		`"lanes":"         0        1\nclient 0 [!read 5!]\n"}}`

@@ -22,6 +22,9 @@
 //
 // # Outages
 //
+// Each check counts its chances to fail, see [Check.Chance]. Without any, it is not tested. A run that
+// tests none of its safety checks is unknown.
+//
 // If no client is served, the other checks have nothing to judge. So the check progress fails if
 //
 //   - no operation succeeds after the faults, or, in the second half of settle, none of one kind;

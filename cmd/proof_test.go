@@ -1,0 +1,49 @@
+package cmd
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestOnlyTestedRunsPass(t *testing.T) {
+	const (
+		echo      = "scenario: x\nsystem: echo\nrun: 1s\nsettle: 1s\n"
+		onlyReads = echo + "workload: {reads: 1}\nchecks: [linearizable]\n"
+		loses     = echo + "mutant: unsynced\nfaults: ['at 500ms for 100ms: power-loss all']\n"
+		prove     = "prove --from 1000 --below 50% --workers 1"
+		write     = `{"client":"a","op":"write","input":1,"call":1,"return":2,"outcome":"ok"}` + "\n"
+		read      = `{"client":"a","op":"read","output":1,"call":3,"return":4,"outcome":"ok"}` + "\n"
+	)
+	for _, c := range []struct {
+		command, file string
+		code          int
+		want          string
+	}{
+		{"run", onlyReads, 2, "not tested  linearizable"},
+		{"run --json", onlyReads, 2, `"verdict": "not tested"`},
+		{"sweep --seeds 3", onlyReads, 2, "3 not tested"},
+		{"sweep --seeds 3", echo + "workload: {reads: 1}\n", 0, "no seed tested linearizable"},
+		{prove, echo + "workload: {reads: 1}\n", 2, "No proof"},
+		{prove + " --json", echo + "checks: []\n", 2, `"proved": false`},
+		{prove, echo, 0, "faults    none"},
+		{prove, loses + "seed: 7\n", 1, "the saved seed 7 still fails"},
+		{prove + " --mutant none", loses + "seed: 7\n", 0, "seed 7: ok"},
+		{"check", write, 2, "not tested"},
+		{"check", write + read, 0, "evidence: 1 read after 1 write"},
+	} {
+		path := filepath.Join(t.TempDir(), "x.yaml")
+		if c.command == "check" {
+			path += ".jsonl"
+		}
+		if err := os.WriteFile(path, []byte(c.file), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		code, out, errs := orrery(slices.Insert(strings.Fields(c.command), 1, path)...)
+		if code != c.code || !strings.Contains(out, c.want) {
+			t.Errorf("%s of\n%sends with %d, expected %d and %q:\n%s%s", c.command, c.file, code, c.code, c.want, out, errs)
+		}
+	}
+}
