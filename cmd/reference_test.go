@@ -298,7 +298,7 @@ func (p *manualPage) exitCodes() {
 		sim.Violated: "A check failed, or a run that should fail ended as ok.",
 		sim.Unknown:  "No verdict, and no pass: the checks tested nothing or reached a limit, or the run was interrupted.",
 		sim.Stuck:    "Clients wait for ever, time does not advance, or a process never yields.",
-		sim.Crashed:  "Simulated code panicked.",
+		sim.Crashed:  "Simulated code panicked, or Orrery itself did. The message says which.",
 	}
 	var rows [][]string
 	for s := sim.OK; s <= sim.Crashed; s++ {

@@ -59,6 +59,8 @@ func Example() {
 	// mutant: unsynced
 	// check: linearizable
 	// orrery: devel
+	// identity: {hash: 3672b81a28f5b29d, outcome: violated}
+	// format: 1
 }
 
 // again runs a result like a saved file.
