@@ -29,8 +29,9 @@
 //
 //   - no operation succeeds after the faults, or, in the second half of settle, none of one kind;
 //   - no client got an answer for most of the run, and no fault explains it. A fault explains an
-//     outage if it affects half of the servers, all clients, or another node, such as a database. For half
-//     of settle, it also explains that the system is not back yet.
+//     outage if it affects half of the servers of one kind (n1, n2, ...), all clients, or another node, such as a
+//     database. For half of settle, it also explains that the system is not back yet. So do any faults that
+//     begin or end less than that time apart, at most 5s.
 //
 // Reports also name anomalies that the run could not have shown, such as stale reads if nothing was
 // written.
