@@ -18,6 +18,9 @@ type denseStorm struct {
 	plan  *Plan
 	known map[string]bool // the nodes that existed at the start: a saved run can name only these
 
+	allowed []*interruption // by the budget and the families
+	misses  int             // draws in a row that found nothing to affect
+
 	// The seed draws these once.
 	interruptions []*interruption
 	rate          float64       // faults per second
@@ -76,14 +79,13 @@ func (p *Plan) Drawn() Schedule {
 
 // drawCharacter draws what distinguishes the storms of different seeds.
 func (d *denseStorm) drawCharacter() {
-	var allowed []*interruption
 	for i := range interruptions {
 		if x := &interruptions[i]; d.usesFamily(x.family) && x.allowed(d.drawer) {
-			allowed = append(allowed, x)
+			d.allowed = append(d.allowed, x)
 		}
 	}
-	for n := sim.Pick(d.rand, []int{2, 4, 12}); n > 0 && len(allowed) > 0; n-- {
-		d.interruptions = append(d.interruptions, sim.Pick(d.rand, allowed))
+	for n := sim.Pick(d.rand, []int{2, 4, 12}); n > 0 && len(d.allowed) > 0; n-- {
+		d.interruptions = append(d.interruptions, sim.Pick(d.rand, d.allowed))
 	}
 	d.rate = sim.Pick(d.rand, []float64{2, 4, 8})
 	d.aimed = sim.Pick(d.rand, []float64{0.4, 0.8})
@@ -153,13 +155,18 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 	for range tries {
 		x := sim.Pick(d.rand, d.interruptions)
 		step, uses := x.draw(d, o)
+		if step == nil {
+			d.miss()
+			continue
+		}
+		d.misses = 0
 		when.For = d.logUniform(d.longest/10, d.longest)
 		if x.shortest == timeout {
 			when.For = d.rand.Duration(d.longest/4, d.longest)
 		} else if d.rand.Bool(d.brief) {
 			when.For = d.logUniform(min(x.shortest, d.longest/10), d.longest/10)
 		}
-		if step != nil && d.inject(Fault{When: when, Step: step}, uses) {
+		if d.inject(Fault{When: when, Step: step}, uses) {
 			if x.sequel != nil {
 				f := d.drawn[len(d.drawn)-1].fault
 				d.appoint(d.world.Now(), func() { x.sequel(d, o, f) })
@@ -169,6 +176,14 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 			}
 			return
 		}
+	}
+}
+
+// miss replaces a kind of interruption if the seed has only kinds without a target, such as disk faults without a disk.
+func (d *denseStorm) miss() {
+	const most = 9
+	if d.misses++; d.misses >= most {
+		d.interruptions[0] = sim.Pick(d.rand, d.allowed)
 	}
 }
 

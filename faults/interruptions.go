@@ -45,6 +45,7 @@ var interruptions = []interruption{
 	{"slow", awhile, maySlow, stallDisk, nil},
 	{"disk", awhile, mayFailDisks, failDisk, crashAfter},
 	{"partition", timeout, mayShift, holdMinority, shiftMajority},
+	{"operator", blink, mayCommand, giveCommand, nil},
 }
 
 func outOf(names ...string) usage { return usage{out: serverSet{names: names}} }
@@ -138,6 +139,12 @@ func blockClient(d *denseStorm, o occurrence) (Step, usage) {
 		return act("hold", between(word(client), "->", word(o.node))), usage{clients: 1}
 	}
 	return act("cut", between(word(o.node), "->", word(client))), usage{clients: 1}
+}
+
+func giveCommand(d *denseStorm, o occurrence) (Step, usage) {
+	a := act("do", on(word(o.node)))
+	a.Word = sim.Pick(d.rand, d.cluster.(Operator).Commands())
+	return a, usage{}
 }
 
 func (d *denseStorm) usesDisk(node string) bool {
