@@ -20,10 +20,11 @@ func (p program) crashpointsCommand() *cobra.Command {
 	var node string
 	c := &cobra.Command{
 		Use:   "crashpoints SCENARIO",
-		Short: "cut the power after each disk operation in turn",
+		Short: "cut the power at each disk operation in turn",
 		Long: `Repeat one run with a power loss after each disk operation of a server in turn: each creation, write,
-truncation, sync, rename and removal. The server boots 10ms later. The seed decides which unsynced
-data survives, so other seeds can find more. --for shortens the run. Ctrl-C prints the results so far.`,
+truncation, sync, rename and removal. Further points are just before each sync ends, and at the end.
+The server boots 10ms later. The seed decides which unsynced data survives, so other seeds can find more.
+--for shortens the run. Ctrl-C prints the results so far.`,
 		Example:           p.examples(example{"crashpoints echo/calm --for 1s --mutant unsynced", ""}),
 		Args:              p.scenario,
 		ValidArgsFunction: p.scenarioNames,
@@ -36,8 +37,8 @@ data survives, so other seeds can find more. --for shortens the run. Ctrl-C prin
 			if err != nil {
 				return err
 			}
-			head := fmt.Sprintf("%s, seed %d: a power loss of %s after each of %s",
-				scenario.FullName(), o.Seed, search.Node, record.Count(len(search.Points), "disk operation"))
+			head := fmt.Sprintf("%s, seed %d: a power loss of %s at each of %s",
+				scenario.FullName(), o.Seed, search.Node, record.Count(len(search.Points), "point"))
 			return tryCrashpoints(c, search, head)
 		},
 	}
@@ -54,7 +55,7 @@ func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) e
 	outcomes, worst := map[string]int{}, sim.OK
 	bar := newProgress(c.ErrOrStderr(), uint64(len(search.Points)))
 	for i, point := range search.Points {
-		report, err := search.Try(c.Context(), i)
+		report, err := search.Try(c.Context(), point)
 		if c.Context().Err() != nil {
 			outcomes["not tried"] = len(search.Points) - i
 			break
@@ -66,8 +67,7 @@ func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) e
 			if worst == sim.OK || worst == sim.Unknown {
 				worst = report.Outcome()
 			}
-			failures = append(failures,
-				fmt.Sprintf("\nafter operation %d, %s: %s\n  %s", i+1, point, report.Reason, report.Command))
+			failures = append(failures, fmt.Sprintf("\n%s: %s\n  %s", point.Text, report.Reason, report.Command))
 		}
 		bar.update(uint64(i+1), fmt.Sprintf(", %d failed", len(failures)))
 	}

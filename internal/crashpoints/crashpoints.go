@@ -1,4 +1,4 @@
-// Package crashpoints repeats one run with a power loss after each disk operation of a server in turn.
+// Package crashpoints repeats one run with a power loss at each disk operation of a server in turn.
 package crashpoints
 
 import (
@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/crashpoints/points"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -15,7 +15,7 @@ import (
 // Search is a run and the disk operations of one of its servers.
 type Search struct {
 	Node   string
-	Points []string // such as "append wal", in the order of the run
+	Points []points.Point // in the order of the run
 
 	scenario *scenarios.Scenario
 	options  scenarios.Options
@@ -37,10 +37,9 @@ func New(ctx context.Context, scenario *scenarios.Scenario, o scenarios.Options,
 		return nil, fmt.Errorf("--node %q: expected one of the servers %s", node, strings.Join(servers, ", "))
 	}
 	s := &Search{Node: node, scenario: scenario, options: o}
-	run.World.OnMoment(func(n *sim.Node, verb, name string) {
-		changesDisk := verb != "read" && verb != "log" && verb != "reach"
-		if n.Name() == node && changesDisk && run.World.Now() < run.Scenario.Run {
-			s.Points = append(s.Points, verb+" "+name)
+	points.Watch(run.World, node, func(p points.Point) {
+		if run.World.Now() < run.Scenario.Run {
+			s.Points = append(s.Points, p)
 		}
 	})
 	switch report := run.Execute(func() bool { return ctx.Err() != nil }); {
@@ -51,17 +50,14 @@ func New(ctx context.Context, scenario *scenarios.Scenario, o scenarios.Options,
 	case len(s.Points) == 0:
 		return nil, fmt.Errorf("%s never changes its disk in this run, so it has no crash points", node)
 	}
+	s.Points = append(s.Points, points.Before(node, run.Scenario.Run, "at the end")) // for data that never left memory
 	return s, nil
 }
 
-// Try repeats the run with a power loss right after Points[i].
-func (s *Search) Try(ctx context.Context, i int) (*scenarios.Report, error) {
-	loss, err := faults.Parse(fmt.Sprintf("after %s changes %d times for 10ms: power-loss %[1]s", s.Node, i+1))
-	if err != nil {
-		return nil, err
-	}
+// Try repeats the run with one power loss.
+func (s *Search) Try(ctx context.Context, p points.Point) (*scenarios.Report, error) {
 	o := s.options
-	o.Faults, o.Context = append(slices.Clone(o.Faults), loss), ctx
+	o.Faults, o.Context = append(slices.Clone(o.Faults), p.Fault), ctx
 	run, err := scenarios.NewRun(s.scenario, o)
 	if err != nil {
 		return nil, err
