@@ -24,6 +24,9 @@ type evidence struct {
 
 	hit    faults.Hit // by the storms, without the lists of actions
 	missed uint64     // number of seeds whose storms had no effect
+
+	waited  uint64 // number of seeds in which a moment never came
+	waiting *T     // the lowest of them
 }
 
 // weigh counts the chances of all checks of a seed, and notes why there was none.
@@ -31,6 +34,7 @@ func (t *T) weigh() {
 	t.chances = map[string]int{}
 	for _, w := range t.worlds {
 		if w.plan != nil {
+			t.missed = append(t.missed, w.plan.Missed()...)
 			for _, h := range w.plan.Hits() {
 				t.hit.Add(h)
 			}
@@ -102,6 +106,11 @@ func (e *evidence) add(t *T) {
 	if t.hit.Actions+len(t.hit.Skipped) > 0 && t.hit.Actions == len(t.hit.Idle) {
 		e.missed++
 	}
+	if len(t.missed) > 0 && !t.Failed() {
+		if e.waited++; e.waiting == nil || t.seed < e.waiting.seed {
+			e.waiting = t
+		}
+	}
 	if t.untested == "" || t.Failed() {
 		return
 	}
@@ -126,11 +135,14 @@ func (e *evidence) verdict(seeds uint64) (text string, fails bool) {
 	if e.missed > 0 {
 		lines = append(lines, fmt.Sprintf("not tested: no fault had an effect in %d of %d seeds", e.missed, seeds))
 	}
+	if t := e.waiting; t != nil {
+		lines = append(lines, fmt.Sprintf("not tested: %d of %d seeds, such as seed %d: %s", e.waited, seeds, t.seed, t.missed[0]))
+	}
 	if t := e.first; t != nil {
 		lines = append(lines,
 			fmt.Sprintf("not tested: %d of %d seeds, such as seed %d: %s", e.untested, seeds, t.seed, t.untested),
 			"hint: let clients read what they have written, or count the chances of your own checks with World.Chance",
 			fmt.Sprintf("reproduce: %s -sim.seed=%d", t.test.command, t.seed))
 	}
-	return escape.Text(strings.Join(lines, "\n")), 2*e.vain > seeds || *strict && 2*e.missed > seeds
+	return escape.Text(strings.Join(lines, "\n")), 2*max(e.vain, e.waited) > seeds || *strict && 2*e.missed > seeds
 }

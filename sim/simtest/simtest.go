@@ -11,13 +11,15 @@
 //					log.Do(p, "read", "k", nil, func() (any, error) { return get(p, "k") })
 //				}
 //			})
-//			t.Storm(20*time.Second, "down minority, loss 20%, delay 100ms")
+//			t.DenseStorm(20*time.Second, "down minority, loss 20%, delay 100ms")
 //			t.Settle(10 * time.Second)
 //		})
 //	}
 //
-// [Run] runs the body once for each seed, on all cores. [T.Storm] breaks nodes and links
-// at random. [T.Settle] undoes all faults and waits until the clients have ended.
+// [Run] runs the body once for each seed, on all cores. [T.DenseStorm] breaks nodes and links
+// at random. [T.Settle] undoes all faults and waits until the clients have ended. [Vary] draws
+// settings, [T.Fault] adds a fault of your choice, and [T.CrashPoints] tries a power loss after each
+// disk operation.
 //
 // A seed fails if
 //   - the body or simulated code reports a failure, panics or gets stuck;
@@ -40,7 +42,7 @@
 //	-sim.sweep        report progress, and do not stop after three failures
 //	-sim.strict       also fail if a log has only reads, or only writes
 //	-sim.trace        print every event
-//	-sim.faults=TEXT  replace the faults of [T.Storm]: "at 5s for 3s: crash a; at 9s: cut a -> b"
+//	-sim.faults=TEXT  replace the faults of storms: "at 5s for 3s: crash a; at 9s: cut a -> b"
 //	-sim.shrink       reduce the faults of a failing seed to those that matter
 //	-sim.play         open a seed in the player
 //
@@ -66,7 +68,7 @@ var (
 	shard     = flag.String("sim.shard", "", "run a part of the seeds: 2/8 is the second eighth")
 	sweeping  = flag.Bool("sim.sweep", false, "report progress, and do not stop after three failures")
 	trace     = flag.Bool("sim.trace", false, "print every event of the simulation")
-	given     = flag.String("sim.faults", "", "replace the faults of T.Storm by these, separated by semicolons")
+	given     = flag.String("sim.faults", "", "replace the faults of storms by these, separated by semicolons")
 	shrinking = flag.Bool("sim.shrink", false, "reduce the faults of a failing seed to those that matter")
 	playing   = flag.Bool("sim.play", false, "open the seed in the player")
 )

@@ -51,8 +51,21 @@ func (c cluster) Role(role string) []string {
 //	t.Storm(20*time.Second, "down minority, loss 20%, delay 100ms")
 //
 // If servers show a field named "role", some faults hit the servers in one role, such as
-// the leader.
+// the leader. [T.DenseStorm] finds more.
 func (t *T) Storm(d time.Duration, budget string) {
+	t.Helper()
+	w, storm := t.world(), t.storm(d, budget)
+	if t.test.faults == nil {
+		drawn := after(w.Now(), storm.Draw(cluster{w}, d))
+		t.storms = append(t.storms, drawn...)
+		t.pending = append(t.pending, drawn...)
+	}
+	t.Advance(d)
+	w.healed, w.asked, w.served = w.Now(), 0, 0
+}
+
+// storm returns a checked storm for the latest world.
+func (t *T) storm(d time.Duration, budget string) *faults.Storm {
 	t.Helper()
 	allowed, err := faults.ParseBudget(budget)
 	if err != nil {
@@ -64,13 +77,14 @@ func (t *T) Storm(d time.Duration, budget string) {
 	if errs := storm.Check(cluster{w}, d); errs != nil {
 		t.Fatalf("storm: %v", errs[0])
 	}
-	if t.test.faults == nil {
-		drawn := after(w.Now(), storm.Draw(cluster{w}, d))
-		t.storms = append(t.storms, drawn...)
-		t.pending = append(t.pending, drawn...)
+	return &storm
+}
+
+func (w *world) faultPlan() *faults.Plan {
+	if w.plan == nil {
+		w.plan = faults.NewPlan(cluster{w})
 	}
-	t.Advance(d)
-	w.healed, w.asked, w.served = w.Now(), 0, 0
+	return w.plan
 }
 
 // schedule installs the pending faults that begin before a time.
@@ -83,10 +97,7 @@ func (t *T) schedule(before time.Duration) {
 			later = append(later, f)
 			continue
 		}
-		if w.plan == nil {
-			w.plan = faults.NewPlan(cluster{w})
-		}
-		if err := w.plan.Add(f); err != nil {
+		if err := w.faultPlan().Add(f); err != nil {
 			t.Fatalf("%s: %v", f, err)
 		}
 	}

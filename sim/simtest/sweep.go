@@ -92,6 +92,7 @@ func (s *sweep) work() {
 			}
 			restore()
 		}
+		t = s.test.tryCrashPoints(t)
 		s.mu.Lock()
 		s.done++
 		s.tested.add(t)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/crashpoints/points"
 	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -33,9 +34,13 @@ type T struct {
 	drive      *Attempt            // nil unless a tool drives the test
 	hit        faults.Hit          // by the storms, once the seed is judged
 	outage     bool                // clients need not be served
+	drawn      []string            // by Vary
+	crashing   string              // the node of CrashPoints, or ""
+	points     []points.Point      // of that node
 
 	chances  map[string]int // of each check to fail
 	untested string         // why no check had one
+	missed   []string       // moments that never came
 
 	failed, skipped bool
 	differs         bool                // from the first run of the seed
@@ -245,9 +250,7 @@ func (t *T) failure(story string) string {
 			fmt.Fprintln(&b, record.Line(&w.last[i]))
 		}
 	}
-	if len(t.storms) > 0 {
-		fmt.Fprintf(&b, "faults:\n%s\n", strings.TrimSpace(t.storms.String()))
-	}
+	t.writeSearch(&b)
 	fmt.Fprintf(&b, "reproduce: %s", record.Stamped(t.command()))
 	return escape.Text(b.String())
 }

@@ -71,7 +71,7 @@ func (test *test) use(tool func(*Case) error, name string) {
 	}
 	var found *T
 	for i := range test.seeds.count() { // counted, since the seed after the greatest is 0
-		if found = test.run(test.seeds.first+i*test.seeds.step, nil, nil); found.failed {
+		if found = test.tryCrashPoints(test.run(test.seeds.first+i*test.seeds.step, nil, nil)); found.failed {
 			break
 		}
 	}
