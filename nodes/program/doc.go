@@ -21,6 +21,9 @@
 // write), counter (read, add-and-get), set (read, add), queue (enqueue, dequeue) and request (get, post).
 // Each client sends its requests to one server, until one fails.
 //
+// A dense storm draws from lists such as replicas: [3, 5] and env: {BATCH: [1, 100]}. Other runs use the first
+// value. Each line that the program prints is a moment for faults: "after n1 logs compacting: crash n1".
+//
 // The command orrery new --program ./cmd/server drafts such a file.
 //
 // # Maelstrom

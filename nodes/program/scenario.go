@@ -46,10 +46,7 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 		case "program":
 			program = r.text(n, "program", "the path of a main package, such as ./cmd/server, or of a WebAssembly file")
 		case "replicas":
-			if n.Decode(&s.Nodes) != nil || s.Nodes < 1 || s.Nodes > mostReplicas {
-				r.fail(n, "replicas: expected a number from 1 to %d", mostReplicas)
-			}
-			s.MinNodes = s.Nodes // a shrunk run has the same file
+			r.readReplicas(n, s)
 		case "args":
 			r.readArgs(n)
 		case "env":
@@ -70,6 +67,9 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 	case fields["http"] == nil && fields["maelstrom"] == nil:
 		r.fail(any, `field "http" is missing, a program needs it, or the field "maelstrom"`)
 	case fields["maelstrom"] != nil:
+		if s.Worlds.Nodes != nil {
+			r.fail(fields["replicas"], "replicas: expected one number, because the workloads of Maelstrom depend on it")
+		}
 		for _, name := range []string{"http", "ready"} {
 			if fields[name] != nil {
 				r.fail(fields[name], "a program has the field %q or the field maelstrom, not both", name)
@@ -121,6 +121,29 @@ func (r *parser) readArgs(n *yaml.Node) {
 	}
 }
 
+// alternatives returns the items of a list, or else the value itself. Dense storms draw among them.
+func alternatives(n *yaml.Node) []*yaml.Node {
+	if n.Kind == yaml.SequenceNode && len(n.Content) > 0 {
+		return n.Content
+	}
+	return []*yaml.Node{n}
+}
+
+func (r *parser) readReplicas(n *yaml.Node, s *scenarios.System) {
+	var sizes []int
+	for _, item := range alternatives(n) {
+		size := s.Nodes
+		if item.Decode(&size) != nil || size < 1 || size > mostReplicas {
+			r.fail(item, "replicas: expected a number from 1 to %d", mostReplicas)
+		}
+		sizes = append(sizes, size)
+	}
+	s.Nodes, s.MinNodes = sizes[0], slices.Min(sizes)
+	if len(sizes) > 1 {
+		s.Worlds.Nodes = sizes
+	}
+}
+
 // readEnv makes a knob of each variable, so that runs can be compared by their values.
 func (r *parser) readEnv(n *yaml.Node, s *scenarios.System) {
 	if n.Kind != yaml.MappingNode {
@@ -128,14 +151,21 @@ func (r *parser) readEnv(n *yaml.Node, s *scenarios.System) {
 		return
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		name, value := n.Content[i].Value, r.template(n.Content[i+1])
+		var draw []string
+		for _, item := range alternatives(n.Content[i+1]) {
+			draw = append(draw, r.template(item))
+		}
+		name, value := n.Content[i].Value, draw[0]
+		if len(draw) == 1 {
+			draw = nil
+		}
 		if slices.Contains(r.env, name) {
 			r.fail(n.Content[i], "%s is given twice", name)
 			continue
 		}
 		r.env = append(r.env, name)
 		s.Knobs = append(s.Knobs, scenarios.Knob{
-			Name: name, Default: value, Help: "variable in the environment of the program",
+			Name: name, Default: value, Draw: draw, Help: "variable in the environment of the program",
 			Text: func(string) error { return nil },
 		})
 	}

@@ -114,7 +114,7 @@ func forMaelstrom(path string, knows func(word string) bool) []byte {
 	l.add("maelstrom: "+guess.name, why)
 	l.add(fmt.Sprintf("replicas: %d", guess.nodes), "")
 	if guess.nodes > 1 {
-		l.add(`faults: ["at 3s for 5s: partition majority | minority"]`, "")
+		l.add("storm: {dense: true, budget: {down: all}, families: [partition]}", "random partitions")
 	}
 	l.add("run: 10s", "")
 	return l.text()
@@ -170,9 +170,9 @@ func (s *source) forHTTP(path string) []byte {
 		l.add("workload: {clients: 3, every: 100ms}", "")
 	}
 	if peers != "" {
-		l.add("storm: {budget: {down: minority, power-loss: minority}, faults: 3-6}", "random faults")
+		l.add("storm: {dense: true, budget: {down: minority, power-loss: minority, delay: 30ms}}", "random faults")
 	} else {
-		l.add(`faults: ["at 3s for 1s: crash n1"]`, "a loss of power")
+		l.add("storm: {dense: true, budget: {down: all, delay: 30ms}, for: 100ms-1s}", "random faults")
 	}
 	l.add("run: 10s", "")
 	return l.text()

@@ -23,6 +23,7 @@ func main() {
 	http.ListenAndServe(":7000", nil)
 	os.Getenv("LEVEL")
 }`, `scenario: server
+format: 1
 program: ./server
 replicas: 3
 args: [-peers, "{all:7000}", -id, "{number}"]
@@ -53,7 +54,7 @@ type body struct { Delta int ` + "`json:\"delta\"`" + ` }
 func main() { n.Handle("read", nil); n.Handle("add", nil); ask("cas") }`, `
 maelstrom: g-counter
 replicas: 3
-faults: ["at 3s for 5s: partition majority | minority"]
+storm: {dense: true, budget: {down: all}, families: [partition]}
 `},
 	} {
 		t.Chdir(t.TempDir())
