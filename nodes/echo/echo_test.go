@@ -42,12 +42,13 @@ func Example() {
 // TestStorm counts a word while the server crashes and the network fails at random.
 func TestStorm(t *testing.T) {
 	simtest.Run(t, func(t *simtest.T) {
-		w := t.New(sim.Config{})
+		latency := simtest.Vary(t, "latency", time.Millisecond, 20*time.Millisecond)
+		w := t.New(sim.Config{Link: sim.Link{Latency: sim.Uniform(latency/10, latency)}})
 		w.Node("server", boot)
 		log := t.Record("counter")
 		for _, name := range []string{"alice", "bob"} {
 			w.Client(name, func(p *sim.Proc) {
-				for range 50 {
+				for w.Now() < 7*time.Second {
 					log.Do(p, "add-and-get", "hello", 1, func() (any, error) {
 						heard, err := sim.Call[Heard](p, "server", Say{"hello"}, time.Second)
 						return heard.Count, err
@@ -56,7 +57,7 @@ func TestStorm(t *testing.T) {
 				}
 			})
 		}
-		t.Storm(5*time.Second, "down all, power-loss all, loss 20%, delay 100ms")
+		t.DenseStorm(5*time.Second, "down all, power-loss all, loss 20%, delay 100ms")
 		t.Settle(time.Minute)
 	})
 }

@@ -65,7 +65,8 @@
 //   - Disks that are slow or full, and disks that return errors.
 //   - Clocks that jump, and clocks that drift unless reads=lease.
 //
-// Operations succeed while a majority of the members is up and connected.
+// Operations succeed while a majority of the members is up and connected. Election timeouts must
+// vary. A cluster that replaces members needs at least three, pre-vote and check-quorum.
 //
 // # What it does not survive
 //

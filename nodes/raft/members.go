@@ -154,6 +154,9 @@ func (c *cluster) administer(p *sim.Proc) {
 	r := p.Rand("administrator")
 	for leader := uint64(1); ; {
 		p.Sleep(c.Reconfigure)
+		if c.ReconfigureUntil > 0 && p.Elapsed() > c.ReconfigureUntil {
+			return
+		}
 		roster, err := sim.Call[Roster](p, c.names[leader], Change{}, c.Retry)
 		if err != nil || roster.Leader == etcd.None {
 			leader = uint64(1 + r.IntN(len(c.names)-1))

@@ -38,6 +38,7 @@ var System = &scenarios.System{
 			return v.String("followers") == "forward" || v.String("reads") == "local"
 		}},
 	),
+	Worlds:    worlds,
 	Commands:  commands,
 	Scenarios: files,
 	Forgets:   true,
@@ -46,33 +47,35 @@ var System = &scenarios.System{
 }
 
 type settings struct {
-	Reads         string        `default:"quorum" choices:"log quorum lease local" help:"how reads are kept fresh: log and quorum ask a majority, lease relies on clocks, local can be stale"`
-	Lease         time.Duration `default:"900ms" min:"1ms" help:"how long the leader answers reads alone; must be below election-min, with a margin for clock drift"`
-	Followers     string        `default:"redirect" choices:"redirect forward" help:"how a follower handles a request: it names the leader to the client, or forwards the request"`
-	ElectionMin   time.Duration `default:"1s" min:"1ms" help:"shortest election timeout; a lower value speeds up failover, but causes needless elections"`
-	ElectionMax   time.Duration `default:"2s" min:"1ms" help:"longest election timeout; a wider range causes fewer split votes"`
+	Reads         string        `default:"quorum" draw:"log quorum lease lease lease" choices:"log quorum lease local" help:"how reads are kept fresh: log and quorum ask a majority, lease relies on clocks, local can be stale"`
+	Lease         time.Duration `default:"900ms" draw:"270ms 900ms" min:"1ms" help:"how long the leader answers reads alone; must be below election-min, with a margin for clock drift"`
+	Followers     string        `default:"redirect" draw:"redirect forward" choices:"redirect forward" help:"how a follower handles a request: it names the leader to the client, or forwards the request"`
+	ElectionMin   time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"shortest election timeout; a lower value speeds up failover, but causes needless elections"`
+	ElectionMax   time.Duration `default:"2s" draw:"600ms 1500ms" min:"1ms" help:"longest election timeout; a wider range causes fewer split votes"`
 	Heartbeat     time.Duration `default:"100ms" min:"100us" help:"interval between the leader's heartbeats, at most half of election-min"`
-	PreVote       bool          `default:"true" help:"a server starts an election only if a majority would vote for it (Ongaro, section 9.6)"`
-	CheckQuorum   bool          `default:"true" help:"a leader without a majority steps down, and followers do not vote while they hear from a leader"`
+	PreVote       bool          `default:"true" draw:"true false" help:"a server starts an election only if a majority would vote for it (Ongaro, section 9.6)"`
+	CheckQuorum   bool          `default:"true" draw:"true true false" help:"a leader without a majority steps down, and followers do not vote while they hear from a leader"`
 	Work          time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request of a client"`
-	Fsync         time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes; every write waits for one"`
-	Storage       string        `default:"async" choices:"async inline" help:"async: a server goes on while it syncs its disk; inline: meanwhile it handles no message and sends no heartbeat"`
-	SnapshotEvery uint64        `default:"200" min:"1" help:"number of log entries between snapshots"`
-	SnapshotKeep  uint64        `default:"50" min:"0" help:"number of entries kept before a snapshot; a follower further behind needs the snapshot"`
+	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes; every write waits for one"`
+	Storage       string        `default:"async" draw:"async async inline" choices:"async inline" help:"async: a server goes on while it syncs its disk; inline: meanwhile it handles no message and sends no heartbeat"`
+	SnapshotEvery uint64        `default:"200" draw:"10 50 1000" min:"1" help:"number of log entries between snapshots"`
+	SnapshotKeep  uint64        `default:"50" draw:"2 50" min:"0" help:"number of entries kept before a snapshot; a follower further behind needs the snapshot"`
 	Sessions      int           `default:"1000" min:"1" help:"number of client sessions remembered; a retry from a forgotten session fails"`
-	Retry         time.Duration `default:"500ms" min:"1ms" help:"how long a client waits for a reply before it tries another server"`
-	Supervise     time.Duration `default:"1s" min:"1ms" help:"how long a server stays down after a disk error"`
-	Spares        int           `default:"0" min:"0" help:"number of servers that are not members at first"`
-	Reconfigure   time.Duration `default:"0s" min:"0s" help:"interval at which a spare replaces a random member; 0s means never"`
+	Retry         time.Duration `default:"500ms" draw:"100ms 300ms 2s" min:"1ms" help:"how long a client waits for a reply before it tries another server"`
+	Supervise     time.Duration `default:"1s" draw:"100ms 1s" min:"1ms" help:"how long a server stays down after a disk error"`
+	Spares        int           `default:"0" draw:"0 1" min:"0" help:"number of servers that are not members at first"`
+	Reconfigure   time.Duration `default:"0s" draw:"0s 2s 2s 2s" min:"0s" help:"interval at which a spare replaces a random member; 0s means never"`
+
+	ReconfigureUntil time.Duration `default:"0s" min:"0s" help:"time after which no member is replaced; 0s means no limit"`
 }
 
 // mutants break rules that the library leaves to its user.
 type mutants struct {
 	VotesBeforeSync         bool `breaks:"R8: votes before the vote is on disk" scenario:"election-power-loss" check:"persistence" seeds:"4" knobs:"fsync=20ms"`
 	AcknowledgesBeforeSync  bool `breaks:"R8: acknowledges entries before they are on disk" scenario:"power-loss" check:"persistence" seeds:"8" knobs:"fsync=10ms"`
-	KeepsConflictingEntries bool `breaks:"R5: replaces a conflicting entry, but keeps the entries after it" scenario:"deposed-leader" check:"log-matching" seeds:"4" knobs:"retry=2s" storm:"storm-deposed"`
+	KeepsConflictingEntries bool `breaks:"R5: replaces a conflicting entry, but keeps the entries after it" scenario:"deposed-leader" check:"log-matching" seeds:"4" knobs:"retry=2s"`
 	RestartForgetsApplied   bool `breaks:"R7: after a restart, applies entries again that are in the snapshot" scenario:"power-loss" check:"state-machine-safety" seeds:"3"`
-	RestartForgetsLease     bool `breaks:"R1: after a restart, votes while the leader may still have a lease" scenario:"lease-restart" check:"linearizable" seeds:"40" storm:"storm-lease"`
+	RestartForgetsLease     bool `breaks:"R1: after a restart, votes while the leader may still have a lease" scenario:"lease-restart" check:"linearizable" seeds:"40"`
 	RenamesBeforeSync       bool `breaks:"R8: replaces the old snapshot before the new one is on disk" scenario:"power-loss" check:"persistence" seeds:"3" knobs:"snapshot-every=5"`
 	SyncsAgain              bool `breaks:"R8: retries a failed fsync and trusts the second result" scenario:"disk-errors" check:"persistence" seeds:"6"`
 	SnapshotForgetsSessions bool `breaks:"R7: leaves client sessions out of snapshots" scenario:"power-loss" check:"state-machine-safety" seeds:"3"`

@@ -18,7 +18,7 @@ func TestNeedless(t *testing.T) {
 		needed       int
 	}{
 		{"raft/minority-leader", "reads-without-quorum", 2, 1},
-		{"raft/storm", "answers-before-commit", 1, 0},
+		{"testdata/raft-sparse.yaml", "answers-before-commit", 1, 0},
 	} {
 		s, err := nodes.All.Load(c.name)
 		if err != nil {

@@ -406,7 +406,7 @@ func TestTrueClaims(t *testing.T) {
 	for _, c := range []struct {
 		name, mutant string
 		seed         uint64
-	}{{"raft/storm", "applies-retries", 904}, {"files/cut-off", "ignores-intervals", 501}} {
+	}{{"testdata/raft-sparse.yaml", "applies-retries", 904}, {"files/cut-off", "ignores-intervals", 501}} {
 		r, report := recorded(t, c.name, scenarios.Options{Seed: c.seed, Mutant: c.mutant})
 		for _, s := range story.Of(r, report).Sentences {
 			if !holds(r, report, s) {

@@ -6,6 +6,8 @@ nodes: 5
 knobs: {followers: forward}
 workload: {kind: cas-register, clients: 5, keys: 3, every: 50ms}
 storm:
+  dense: true
+  vary: [latency, keys, every]
   budget: {down: minority, power-loss: all, loss: 20%, delay: 100ms, slow: 20x, clock-drift: 50000ppm, clock-jump: 2s}
 run: 20s
 settle: 6s

@@ -5,6 +5,8 @@ system: raft
 knobs: {spares: 1, snapshot-every: 100, snapshot-keep: 10}
 workload: {kind: cas-register, clients: 5, keys: 2, every: 50ms}
 storm:
+  dense: true
+  vary: [latency, keys, every]
   budget: {down: 1}
   families: [operator, crash, partition]
   faults: 4-20

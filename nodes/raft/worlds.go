@@ -1,0 +1,43 @@
+package raft
+
+import "github.com/orrery-sim/orrery/scenarios"
+
+// worlds are the clusters that dense storms draw. The safety of the log, R4 to R8, needs no condition.
+var worlds = scenarios.Worlds{
+	Nodes:     []int{3, 3, 3, 4, 5},
+	Workloads: []string{"register", "cas-register"},
+	Promises: []scenarios.Promise{
+		{Check: "linearizable", If: "reads is not local", Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
+			return v.String("reads") != "local"
+		}},
+		{Check: "linearizable", If: "a lease has check-quorum, and at most 90% of election-min", Holds: hasSafeLease},
+		{Check: "progress", If: randomTimeouts, Holds: hasRandomTimeouts},
+		{Check: "catch-up", If: randomTimeouts, Holds: hasRandomTimeouts},
+		{Check: "progress", If: calmChanges, Holds: hasCalmChanges},
+		{Check: "catch-up", If: calmChanges, Holds: hasCalmChanges},
+	},
+}
+
+const (
+	randomTimeouts = "election-max is above election-min"
+	calmChanges    = "a cluster that replaces members has at least three, pre-vote, check-quorum and time to settle"
+)
+
+// hasCalmChanges keeps removed and returning servers from deposing each leader (Ongaro, sections 4.2.3 and 9.6).
+// The README of the library warns that two members can get stuck in a removal.
+func hasCalmChanges(s *scenarios.Scenario, v scenarios.Values) bool {
+	changes := v.Duration("reconfigure") > 0 && v.Int("spares") > 0
+	until := v.Duration("reconfigure-until")
+	settles := until > 0 && until <= s.Run || v.Duration("reconfigure") > s.Settle/2 // a change can remove the leader
+	return !changes || settles && s.Nodes-v.Int("spares") >= 3 && v.Bool("pre-vote") && v.Bool("check-quorum")
+}
+
+// hasSafeLease leaves a margin for clock drift (Ongaro, section 6.4.1).
+func hasSafeLease(_ *scenarios.Scenario, v scenarios.Values) bool {
+	return v.String("reads") != "lease" || v.Bool("check-quorum") && 10*v.Duration("lease") <= 9*v.Duration("election-min")
+}
+
+// hasRandomTimeouts is needed to end split votes (Ongaro, section 3.4).
+func hasRandomTimeouts(_ *scenarios.Scenario, v scenarios.Values) bool {
+	return v.Duration("election-max") > v.Duration("election-min")
+}
