@@ -130,10 +130,10 @@ func (s *Scenario) noteDrawn(name string, value any) {
 // drawWorld returns a copy of the scenario with random settings, which may contradict each other. Its knobs are only
 // the drawn ones.
 func (s *Scenario) drawWorld(r *sim.Rand) *Scenario {
-	w, declared := *s, &s.System.Worlds
+	w := *s
 	w.Knobs, w.drawn, w.fixed = Values{}, []drawnValue{}, aspects
-	if s.varies("nodes") && len(declared.Nodes) > 0 && s.Nodes == s.System.Nodes {
-		w.Nodes = sim.Pick(r, declared.Nodes)
+	if sizes := s.sizes(); s.varies("nodes") && len(sizes) > 0 && s.Nodes == s.System.Nodes {
+		w.Nodes = sim.Pick(r, sizes)
 		w.noteDrawn("nodes", w.Nodes)
 	}
 	if bounds := s.latencies(); s.varies("latency") && len(bounds) > 0 && s.Link.Latency == DefaultLink.Latency {
@@ -149,6 +149,14 @@ func (s *Scenario) drawWorld(r *sim.Rand) *Scenario {
 		}
 	}
 	return &w
+}
+
+// sizes returns the declared numbers of servers, without those that are smaller than a number in the budget.
+func (s *Scenario) sizes() []int {
+	b := &s.Storm.Budget
+	return slices.DeleteFunc(slices.Clone(s.System.Worlds.Nodes), func(n int) bool {
+		return max(b.Down.Of(n), b.PowerLoss.Of(n), b.Disk.Of(n), b.Damage.Of(n)) > n
+	})
 }
 
 func (s *Scenario) latencies() []time.Duration {
