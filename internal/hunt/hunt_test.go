@@ -1,0 +1,55 @@
+//go:build unix
+
+package main
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/orrery-sim/orrery/nodes/echo"
+	"github.com/orrery-sim/orrery/nodes/raft"
+	"github.com/orrery-sim/orrery/scenarios"
+)
+
+// counting returns a hunter for which each run takes a second.
+func counting() hunter {
+	now := time.Duration(0)
+	return hunter{clock: func() time.Duration { now += time.Second; return now }, limit: 5 * time.Second, finds: 1, from: 1}
+}
+
+func TestTableHasARowForEachMutant(t *testing.T) {
+	var out strings.Builder
+	all := table{hunter: counting(), clients: true}
+	if err := all.write(&out, []string{"echo"}); err != nil || !strings.Contains(out.String(), "| linearizable |") {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+	if err := all.write(&out, []string{"echo/typo"}); err == nil {
+		t.Error("an unknown mutant is no error")
+	}
+}
+
+func TestFailureWithoutTheMutantDoesNotCount(t *testing.T) {
+	storm, err := echo.System.Scenario("storm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	broken := *echo.System
+	broken.Checks = []scenarios.Check{{Name: "never", Watch: func(r *scenarios.Run) { r.World.Fail("never", "it fails") }}}
+	storm.System, storm.Checks = &broken, []string{"never"}
+	h := counting()
+	if res, err := h.hunt(storm, "unsynced", new(actions)); err != nil || res.String() != "none in 5" {
+		t.Errorf("got %v, %v", res, err)
+	}
+}
+
+func TestClientsCannotLookIntoServers(t *testing.T) {
+	storm, err := raft.System.Scenario("storm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := clientsOnly(storm).Checks; !slices.Equal(got, []string{"linearizable", "progress"}) {
+		t.Errorf("the checks are %v", got)
+	}
+}
