@@ -81,14 +81,14 @@ func (t *addressCache) slot(text string) *cachedAddress {
 	return nil
 }
 
-// add stores an address. The cache grows to 4 slots per text, up to maxCacheSlots; count is
+// add stores an address. The cache grows to 16 slots per text, up to maxCacheSlots; count is
 // the number of texts that the world has seen.
 func (t *addressCache) add(text string, addr address, count int) {
 	if text == "" || len(text) > 1<<16-1 {
 		return
 	}
-	if n := len(t.slots); n < maxCacheSlots && n < 4*count || n == 0 {
-		n = min(max(minCacheSlots, 1<<bits.Len(uint(4*count))), maxCacheSlots)
+	if n := len(t.slots); n < maxCacheSlots && n < 16*count || n == 0 {
+		n = min(max(minCacheSlots, 1<<bits.Len(uint(16*count))), maxCacheSlots)
 		*t = addressCache{make([]cachedAddress, n), uint8(64 - bits.Len(uint(n-1)))}
 	}
 	*t.slot(text) = cachedAddress{unsafe.StringData(text), uint16(len(text)), addr}

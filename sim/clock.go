@@ -118,8 +118,9 @@ func (n *Node) setRate(ppb int64) {
 	if old.ppb == ppb {
 		return
 	}
-	for i := range w.queue {
-		k := &w.queue[i]
+	keys := w.queue.keys()
+	for i := range keys {
+		k := &keys[i]
 		if e := &w.slab[k.lo&slotMask]; e.key == k.lo && n.usesClock(e) {
 			left := old.monotonic(k.at) - c.local
 			k.at = w.in(c.virtual(time.Duration(max(left, 0))))

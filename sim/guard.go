@@ -54,6 +54,9 @@ func (w *World) stopForeign() {
 // nothing can recover from that.
 const mostStack = 16 << 20
 
+// checkStackEvery is the number of blocking calls of a process from one check to the next.
+const checkStackEvery = 16
+
 // checkStack panics if the calling process recurses without end.
 func checkStack() {
 	if stackUsed() > mostStack {

@@ -3,7 +3,6 @@ package sim
 import (
 	"fmt"
 	"math"
-	"slices"
 	"time"
 )
 
@@ -133,9 +132,8 @@ func (w *World) cancel(k uint64) {
 	}
 	w.release(int32(k & slotMask))
 	w.dead++
-	if w.dead > 64 && w.dead > len(w.queue)/2 {
-		w.queue = slices.DeleteFunc(w.queue, func(k key) bool { return w.slab[k.lo&slotMask].key != k.lo })
-		w.queue.heapify()
+	if w.dead > 64 && w.dead > w.queue.len()/2 {
+		w.queue.remove(func(k key) bool { return w.slab[k.lo&slotMask].key != k.lo })
 		w.dead = 0
 	}
 }
@@ -152,6 +150,9 @@ func (w *World) release(slot int32) {
 // lets a process continue, the caller must resume that process.
 func (w *World) advance(limit int64) (p *Proc, ok bool) {
 	for {
+		if len(w.queue.heap)-w.dead >= prefetchFrom && len(w.queue.ahead) == 0 {
+			w.prefetch()
+		}
 		k, ok := w.queue.pop(limit)
 		if !ok {
 			return nil, false
@@ -166,6 +167,14 @@ func (w *World) advance(limit int64) (p *Proc, ok bool) {
 			p, cause := e.proc, e.cause
 			w.release(int32(k.lo & slotMask))
 			return w.wakeUp(p, cause), true
+		}
+		if p := w.directReceiver(e); p != nil {
+			p.node.hear(e.from, 0)
+			w.cause = w.hashEvent(eventWord(KindDeliver, e.to, e.from), e.cause, 0)
+			p.list.remove(p)
+			p.message.set(w, e)
+			w.release(int32(k.lo & slotMask))
+			return p, true
 		}
 		event := *e
 		w.release(int32(k.lo & slotMask))
@@ -230,8 +239,11 @@ func (w *World) loop(limit int64, upTo uint64, done func() bool) {
 			}
 			return
 		}
-		if p != nil {
-			w.resumeProc(p)
+		if p != nil { // resumeProc, inlined by hand: after a switch of stacks, the CPU mispredicts each return
+			before, goroutine := w.running, w.goroutine
+			w.enter(p)
+			p.resume()
+			w.leave(p, before, goroutine)
 		}
 		w.cause = 0
 		w.progress()

@@ -167,7 +167,7 @@ func (w *World) isCopy(e *pending, send uint64) bool {
 // time, then the held ones.
 func (w *World) copiesOf(send uint64) []inFlightCopy {
 	var list []inFlightCopy
-	for _, k := range w.queue {
+	for _, k := range w.queue.keys() {
 		if e := &w.slab[k.lo&slotMask]; e.key == k.lo && w.isCopy(e, send) {
 			list = append(list, inFlightCopy{*e, k.at})
 		}

@@ -77,7 +77,10 @@ const (
 // sender gets no error. The address is a node name or "name:port"; an unknown name panics.
 // The body is not copied, so do not change it after sending.
 func (p *Proc) Send(to string, body any) {
-	if p.mustBeRunning().crashed() {
+	if p.w.running != p || p.w.goroutine != goroutine() { // mustBeRunning, which the compiler does not inline
+		p.misused()
+	}
+	if p.crashed() {
 		return
 	}
 	a := p.resolve(to)
@@ -238,7 +241,7 @@ func (w *World) drop(e *pending, why string) {
 }
 
 // arrive handles a message at the end of its link. It returns the process that continues
-// with it, or nil.
+// with it, or nil. Plain datagrams can bypass it, see directReceiver.
 func (w *World) arrive(e *pending) *Proc {
 	src, dst := w.nodes[e.from], w.nodes[e.to]
 	if len(w.links) != 0 && e.kind == doDeliver {
@@ -311,6 +314,21 @@ func (w *World) arrive(e *pending) *Proc {
 	}
 	w.refuse(src, dst, e)
 	return nil
+}
+
+// directReceiver returns the process that waits for a datagram without a timeout, if no fault and no observer can
+// interfere. Then nothing else in arrive applies. It returns nil for all other events.
+func (w *World) directReceiver(e *pending) *Proc {
+	if e.kind != doDeliver || e.flags != 0 || e.port != 0 {
+		return nil
+	}
+	n := w.nodes[e.to]
+	p := n.inbox.receivers.head
+	if p == nil || p.wake != 0 || n.inbox.inline != nil || n.inbox.serve != nil || !n.up || n.paused ||
+		len(n.postponed)|len(w.links)|len(w.sends)|len(w.observers) != 0 || w.mutation != nil {
+		return nil
+	}
+	return p
 }
 
 // countArrival emits the KindDeliver event of a message.

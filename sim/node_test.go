@@ -117,7 +117,7 @@ func TestCrashRemovesTimersAndPorts(t *testing.T) {
 // touch makes calls that must have no effect after a crash.
 func touch(p *Proc, t *testing.T) {
 	w := p.World()
-	number, queued := w.Events(), len(w.queue)
+	number, queued := w.Events(), w.queue.len()
 	p.Send("slow", "from the grave")
 	p.Reply(Message{From: "slow", call: 1}, 1, nil)
 	p.After(ms, func(*Proc) { t.Error("a timer fired after the crash") })
@@ -129,8 +129,8 @@ func touch(p *Proc, t *testing.T) {
 	p.Serve(func(*Proc, Message) (any, error) { t.Error("a request was served after the crash"); return nil, nil })
 	p.Handle(func(*Proc, Message) { t.Error("a message was handled after the crash") })
 	p.Listen("grave").Handle(p, func(*Proc, Message) { t.Error("a message was handled after the crash") })
-	if w.Events() != number || len(w.queue) != queued || p.Node().Field("alive") != "" {
-		t.Errorf("deferred calls had an effect after a crash: %d events, %d scheduled", w.Events()-number, len(w.queue)-queued)
+	if w.Events() != number || w.queue.len() != queued || p.Node().Field("alive") != "" {
+		t.Errorf("deferred calls had an effect after a crash: %d events, %d scheduled", w.Events()-number, w.queue.len()-queued)
 	}
 }
 

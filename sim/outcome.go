@@ -80,7 +80,7 @@ func (w *World) hasEnded() bool {
 }
 
 // deadlocked reports whether clients wait although no event is left.
-func (w *World) deadlocked() bool { return w.clients != 0 && len(w.queue) == w.dead }
+func (w *World) deadlocked() bool { return w.clients != 0 && w.queue.len() == w.dead }
 
 // end ends the run. Only the first call counts, because later problems are consequences.
 func (w *World) end(o Outcome) {

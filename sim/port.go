@@ -175,7 +175,7 @@ func (port *Port) recv(p *Proc, timeout time.Duration) *Message {
 		p.w.wakeAfter(p.node.virtual(timeout), p)
 	}
 	port.receivers.push(p)
-	p.park()
+	p.resumed(p.yield(struct{}{}))
 	p.wokenFrom = nil
 	if p.expired() {
 		return nil

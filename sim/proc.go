@@ -22,6 +22,7 @@ type Proc struct {
 	wake      uint64 // key of the scheduled event that wakes it; 0 if none
 	resume    func() (struct{}, bool)
 	yield     func(struct{}) bool
+	goroutine uintptr
 	list      *waitlist // the list it waits in
 	prev      *Proc     // in list
 	next      *Proc
@@ -35,6 +36,7 @@ type Proc struct {
 	unwound     bool   // the panic that unwinds a killed process has been raised
 	returned    bool   // the function returned without a panic
 	client      bool   // the main process of a client
+	blocks      uint8  // counts its blocking calls, and overflows
 	blocked     string // the blocking call it is in, for reports
 	since       int64  // when that call began
 	message     Message
@@ -136,13 +138,23 @@ func (w *World) start(e *pending) *Proc {
 
 // resumeProc runs p until it blocks or ends.
 func (w *World) resumeProc(p *Proc) {
+	before, goroutine := w.running, w.goroutine
+	w.enter(p)
+	p.resume()
+	w.leave(p, before, goroutine)
+}
+
+// enter makes p the running process.
+func (w *World) enter(p *Proc) {
 	if p.resume == nil {
 		w.attachCoroutine(p)
 	}
-	before, goroutine := w.running, w.goroutine
-	w.running, w.lastRun, w.goroutine = p, p, p.co.goroutine
+	w.running, w.lastRun, w.goroutine = p, p, p.goroutine
 	p.active = true
-	p.resume()
+}
+
+// leave returns to the process and the goroutine that ran before p.
+func (w *World) leave(p, before *Proc, goroutine uintptr) {
 	p.active = false
 	w.running, w.goroutine = before, goroutine
 	if p.unwound {
@@ -160,7 +172,7 @@ func (w *World) attachCoroutine(p *Proc) {
 		p.co.resume, p.co.stop = iter.Pull(p.co.work)
 	}
 	p.co.p = p
-	p.resume, p.yield = p.co.resume, p.co.yield
+	p.resume, p.yield, p.goroutine = p.co.resume, p.co.yield, p.co.goroutine
 }
 
 // forceExit ends a killed process that recovered from the unwinding panic and blocked
@@ -184,7 +196,7 @@ func (w *World) forceExit(p *Proc) {
 // work is the body of a coroutine.
 func (c *coroutine) work(yield func(struct{}) bool) {
 	c.yield, c.goroutine = yield, goroutine()
-	c.p.yield, c.p.w.goroutine = c.yield, c.goroutine
+	c.p.yield, c.p.goroutine, c.p.w.goroutine = c.yield, c.goroutine, c.goroutine
 	for c.p != nil {
 		c.p.execute()
 		if c.p.isSuspended() {
@@ -264,7 +276,9 @@ func (p *Proc) willBlock(call string) {
 	if p.handler {
 		panic(fmt.Sprintf("sim: %s: %s blocks, but handlers and timers must not block: use Serve or Go instead", callSite(), call))
 	}
-	checkStack()
+	if p.blocks++; p.blocks%checkStackEvery == 0 {
+		checkStack()
+	}
 	p.blocked, p.since = call, p.w.now
 	if p.killed {
 		p.unwind()
@@ -272,13 +286,21 @@ func (p *Proc) willBlock(call string) {
 }
 
 // park blocks the process until the event loop resumes it.
-func (p *Proc) park() {
-	if alive := p.yield(struct{}{}); !alive {
+func (p *Proc) park() { p.resumed(p.yield(struct{}{})) }
+
+// resumed is the second half of park. The most frequent calls yield themselves, to save a return: see World.loop.
+func (p *Proc) resumed(alive bool) {
+	if !alive || p.killed {
+		p.stop(alive)
+	}
+}
+
+// stop ends a process that was killed while it was blocked.
+func (p *Proc) stop(alive bool) {
+	if !alive {
 		runtime.Goexit()
 	}
-	if p.killed {
-		p.unwind()
-	}
+	p.unwind()
 }
 
 // unwind ends a killed process by a panic. If the process recovered from an earlier one,
@@ -414,7 +436,7 @@ func (n *Node) Go(name string, run func(p *Proc)) Task {
 func (p *Proc) Sleep(d time.Duration) {
 	p.willBlock("Sleep")
 	p.w.wakeAfter(p.node.virtual(max(d, 0)), p)
-	p.park()
+	p.resumed(p.yield(struct{}{}))
 }
 
 // Timer is a function scheduled by [Proc.After] or [World.At].

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"testing"
@@ -45,11 +46,15 @@ func TestQueueReturnsKeysInOrder(t *testing.T) {
 				for limit := now + delay.Draw(t, "span"); pop(limit); {
 				}
 			},
+			"look ahead": func(t *rapid.T) {
+				if len(q.ahead) == 0 && !slices.Equal(q.lookAhead(), sorted[:min(len(sorted), len(q.buffer))]) {
+					t.Fatalf("lookAhead() = %v, want the first of %v", q.ahead, sorted)
+				}
+			},
 			"remove some keys": func(t *rapid.T) {
 				remainder := rapid.Uint64Range(0, 2).Draw(t, "remainder")
 				removed := func(k key) bool { return k.lo%3 == remainder }
-				q = slices.DeleteFunc(q, removed)
-				q.heapify()
+				q.remove(removed)
 				sorted = slices.DeleteFunc(sorted, removed)
 			},
 		})
@@ -59,13 +64,7 @@ func TestQueueReturnsKeysInOrder(t *testing.T) {
 }
 
 func compareKeys(a, b key) int {
-	switch {
-	case a.before(b):
-		return -1
-	case b.before(a):
-		return 1
-	}
-	return 0
+	return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.lo, b.lo))
 }
 
 func TestOrderIsABijection(t *testing.T) {

@@ -88,9 +88,10 @@ const mostHeard = 256
 
 // hear counts a message that has arrived.
 func (n *Node) hear(from int32, flags uint8) {
-	n.use(Arrival)
+	now := n.w.now
+	n.usage[Arrival].add(now)
 	if flags&flagStream == 0 {
-		n.use(DatagramArrival)
+		n.usage[DatagramArrival].add(now)
 	}
 	if from >= mostHeard {
 		return
@@ -98,5 +99,5 @@ func (n *Node) hear(from int32, flags uint8) {
 	if missing := int(from) + 1 - len(n.heard); missing > 0 {
 		n.heard = append(n.heard, make([]Usage, missing)...)
 	}
-	n.heard[from].add(n.w.now)
+	n.heard[from].add(now)
 }

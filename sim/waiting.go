@@ -23,7 +23,7 @@ func (w *World) checkWaiting() {
 	if w.config.WaitingLimit == 0 {
 		return
 	}
-	messages := len(w.queue) - w.dead
+	messages := w.queue.len() - w.dead
 	for _, n := range w.nodes {
 		messages += len(n.postponed) + n.InboxQueue()
 	}

@@ -110,6 +110,8 @@ type World struct {
 	free  int32 // first free slot of slab, -1 if there is none
 	dead  int   // number of cancelled events whose keys are still in the queue
 
+	prefetched uint64 // keeps the compiler from removing the reads of prefetch
+
 	nodes         []*Node
 	names         []string // of the nodes; faster to read than nodes[i].name
 	byName        map[string]*Node
@@ -330,7 +332,7 @@ func (w *World) Close() {
 		return
 	}
 	w.number, w.hash = number, hash // ignore events caused by deferred functions
-	w.freeCoroutines, w.procs, w.slab, w.queue = nil, nil, nil, nil
+	w.freeCoroutines, w.procs, w.slab, w.queue = nil, nil, nil, queue{}
 	if w.ended == nil {
 		w.ended = &Outcome{Status: Unknown, Reason: "the world is closed"}
 	}
