@@ -119,5 +119,6 @@
 //	mutant: syncs-again      a bug to inject
 //	check: persistence       the check that must fail if expect is violated or stuck
 //
-// The tests of a system run the files in its testdata/fail first.
+// Orrery adds its version, the identity of the run and a format number. The tests of a system run the files in
+// its testdata/fail first, with [Replay].
 package scenarios

@@ -90,6 +90,8 @@ func TestOneFile(t *testing.T) {
 	}
 	b.click("#sentences button", "a stale read")
 	b.wait(`document.querySelector('.client.bad')`)
+	b.open(path, "#/story?run=raft/calm&format=7")
+	b.wait(`/format 7, .* format 1/.test(document.querySelector('#note').textContent) && location.hash.endsWith('format=7')`)
 	b.call("Emulation.setScriptExecutionDisabled", map[string]any{"value": true}, nil)
 	b.open(path, "")
 	if got := b.eval(`document.body.innerText`); !strings.Contains(got, "a stale read") || !strings.Contains(got, "Result: the check linearizable failed.") {
@@ -134,8 +136,6 @@ func TestSite(t *testing.T) {
 	}
 	b.open(path, "#/story?run=raft/minority-leader&seed=2&mutant=reads-without-quorum&hash=00000000&version=v0.1.0")
 	b.wait(`document.querySelector('#note').textContent.includes('another version of Orrery (v0.1.0)')`)
-	b.open(path, "#/story?run=raft/calm&format=7")
-	b.wait(`/format 7, .* format 1/.test(document.querySelector('#note').textContent) && location.hash.endsWith('format=7')`)
 	b.open(path, "#/compare?run=cache/stampede-unprotected&compare=leases")
 	b.click("#compare td a", "watch")
 	b.wait(ready)

@@ -143,7 +143,7 @@ func TestAsIfFromTheStart(t *testing.T) {
 	})
 }
 
-// TestSave runs two Go tests that a session was saved as. The second expects another hash.
+// TestSave runs two Go tests that a session was saved as. The second has another hash, which is no failure.
 func TestSave(t *testing.T) {
 	p := open(t, "echo/calm", 42, 7*time.Second)
 	p.GoAt(2 * time.Second)
@@ -156,17 +156,17 @@ func TestSave(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	var tests []string
+	var files []string
 	for _, name := range []string{"crashed", "other-hash"} {
 		saved, err := play.Save(p.Script(), dir, name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		text, err := os.ReadFile(saved.Test)
+		text, err := os.ReadFile(saved.Scenario)
 		if err != nil || !strings.Contains(string(text), want) {
 			t.Fatalf("%s: %v, expected it to have hash %s", text, err, want)
 		}
-		tests = append(tests, saved.Test)
+		files = append(files, saved.Scenario)
 	}
 	if _, err := play.Save(p.Script(), dir, "crashed"); err == nil || !strings.Contains(err.Error(), "exists already") {
 		t.Errorf("saved twice: %v", err)
@@ -177,17 +177,17 @@ func TestSave(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds a program")
 	}
-	text, err := os.ReadFile(tests[1])
+	text, err := os.ReadFile(files[1])
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(tests[1], []byte(strings.Replace(string(text), want, "0123456789abcdef", 1)), 0o644); err != nil {
+	if err := os.WriteFile(files[1], []byte(strings.Replace(string(text), want, "0123456789abcdef", 1)), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	c := exec.Command("go", "test", "-v", ".")
 	c.Dir = dir
 	out, err := c.CombinedOutput()
-	for _, want := range []string{"--- PASS: TestCrashed", "--- FAIL: TestOtherHash", "differs from the one that was saved"} {
+	for _, want := range []string{"--- PASS: TestCrashed", "--- PASS: TestOtherHash", "this is not the saved run"} {
 		if !strings.Contains(string(out), want) {
 			t.Errorf("%v, %q is not in\n%s", err, want, out)
 		}
