@@ -32,7 +32,8 @@ func (r *Run) identify(rep *Report) {
 	if saved.program != s.System.Code {
 		changed = "the program or its compiler"
 	}
-	rep.Notes = append(rep.Notes, fmt.Sprintf("this is not the saved run, which had the hash %s: %s has changed", saved.hash, changed))
+	note := fmt.Sprintf("this is not the saved run, which had the hash %s: %s has changed", saved.hash, changed)
+	rep.Notes = append(rep.Notes, note)
 }
 
 // cutShortWithoutFailure reports whether the run was interrupted. The world of a failed run may hang, so it is not asked.
