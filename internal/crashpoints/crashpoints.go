@@ -34,7 +34,7 @@ func New(ctx context.Context, scenario *scenarios.Scenario, o scenarios.Options,
 		node = servers[0]
 	}
 	if !slices.Contains(servers, node) {
-		return nil, fmt.Errorf("--node %q: expected one of the servers %s", node, strings.Join(servers, ", "))
+		return nil, fmt.Errorf("--node must name the server that loses power: one of %s", strings.Join(servers, ", "))
 	}
 	s := &Search{Node: node, scenario: scenario, options: o}
 	points.Watch(run.World, node, func(p points.Point) {

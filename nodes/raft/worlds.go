@@ -1,6 +1,10 @@
 package raft
 
-import "github.com/orrery-sim/orrery/scenarios"
+import (
+	"time"
+
+	"github.com/orrery-sim/orrery/scenarios"
+)
 
 // worlds are the clusters that dense storms draw. The safety of the log, R4 to R8, needs no condition.
 var worlds = scenarios.Worlds{
@@ -10,7 +14,7 @@ var worlds = scenarios.Worlds{
 		{Check: "linearizable", If: "reads is not local", Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
 			return v.String("reads") != "local"
 		}},
-		{Check: "linearizable", If: "a lease has check-quorum, and at most 90% of election-min", Holds: hasSafeLease},
+		{Check: "linearizable", If: "a lease has check-quorum, and ends before election-min despite drift", Holds: hasSafeLease},
 		{Check: "progress", If: randomTimeouts, Holds: hasRandomTimeouts},
 		{Check: "catch-up", If: randomTimeouts, Holds: hasRandomTimeouts},
 		{Check: "progress", If: calmChanges, Holds: hasCalmChanges},
@@ -33,8 +37,13 @@ func hasCalmChanges(s *scenarios.Scenario, v scenarios.Values) bool {
 }
 
 // hasSafeLease leaves a margin for clock drift (Ongaro, section 6.4.1).
-func hasSafeLease(_ *scenarios.Scenario, v scenarios.Values) bool {
-	return v.String("reads") != "lease" || v.Bool("check-quorum") && 10*v.Duration("lease") <= 9*v.Duration("election-min")
+func hasSafeLease(s *scenarios.Scenario, v scenarios.Values) bool {
+	const million = 1e6
+	lease := v.Duration("lease")
+	if s.Storm != nil {
+		lease += 2 * time.Duration(float64(lease)*s.Storm.Budget.Drift.Float()/million)
+	}
+	return v.String("reads") != "lease" || v.Bool("check-quorum") && lease < v.Duration("election-min")
 }
 
 // hasRandomTimeouts is needed to end split votes (Ongaro, section 3.4).

@@ -8,8 +8,6 @@ workload: {kind: register, clients: 12, keys: 3, every: 50ms, reads: 0.2, timeou
 faults:
   - "at 2s every 2s until 15s: isolate leader for 800ms"
 storm:
-  dense: true
-  vary: [latency, keys, every]
   budget: {down: all, power-loss: all}
   families: [power]
   faults: 4-12

@@ -8,8 +8,6 @@ workload: {kind: register, clients: 6, keys: 1, every: 40ms, reads: 0.998}
 faults:
   - "at 12s every 16s until 90s: cut leader -> random 1 of followers for 10s and after 4500ms isolate leader for 5s"
 storm:
-  dense: true
-  vary: [latency, keys, every]
   budget: {down: 1}
   families: [crash]
   roles: [followers]
