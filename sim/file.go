@@ -255,8 +255,15 @@ func (f *File) Truncate(p *Proc, n int64) error {
 	return o.finish(nil)
 }
 
-// Dirty reports whether a crash could undo changes to the content of the file.
-func (f *File) Dirty() bool { return len(f.inode.changes) > 0 }
+// Dirty reports whether a crash could undo changes to the content of the file, or the rename that gave it its name.
+func (f *File) Dirty() bool {
+	for i := range f.disk.journal {
+		if f.disk.journal[i].names[1].name == f.name {
+			return true
+		}
+	}
+	return len(f.inode.changes) > 0
+}
 
 // Sync blocks until all earlier writes to the file are durable, and all earlier creations,
 // renames, removals and truncations on the disk. After an error, the data may or may not be

@@ -551,3 +551,28 @@ func TestJournalAfterKill(t *testing.T) {
 		w.Close()
 	}
 }
+
+// TestJournalAfterKilledCompaction kills the process at every point of a compaction. A crash must not take back a
+// record that the next process has replayed.
+func TestJournalAfterKilledCompaction(t *testing.T) {
+	for at := 100 * time.Microsecond; at < 8*time.Millisecond; at += 100 * time.Microsecond {
+		w := sim.New(sim.Config{Seed: uint64(at)})
+		var lives []int // number of records that each has replayed
+		n := w.Node("n", func(p *sim.Proc) {
+			life := len(lives)
+			lives = append(lives, 0)
+			if j := kit.OpenJournal(p, "log", func(int) { lives[life]++ }); life == 0 {
+				j.Compact(p, func() []int { return []int{1} })
+			}
+		})
+		n.SetDisk(sim.DiskConfig{Sync: sim.Constant(3 * time.Millisecond)})
+		w.At(at, "kill", n.Kill)
+		w.At(10*time.Millisecond, "restart", n.Restart)
+		w.At(30*time.Millisecond, "crash", n.Crash)
+		w.At(40*time.Millisecond, "restart", n.Restart)
+		if w.Run(time.Second); len(lives) != 3 || lives[2] < lives[1] {
+			t.Errorf("killed at %v: replayed %v", at, lives)
+		}
+		w.Close()
+	}
+}
