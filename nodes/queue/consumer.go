@@ -2,6 +2,7 @@ package queue
 
 import (
 	"errors"
+	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/sim"
@@ -14,7 +15,12 @@ func (c *cluster) consume(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		random, processed := p.Rand("brokers"), 0
 		p.Show(func() []sim.Field { return kit.Fields("processed", processed) })
+		joined := p.Elapsed()
+		if !c.BeatsBetweenBatches {
+			p.Go("heartbeats", func(p *sim.Proc) { c.beat(p, name, &joined) })
+		}
 		for {
+			joined = p.Elapsed()
 			broker := c.names[random.IntN(len(c.names))]
 			a, err := sim.Call[Assignment](p, broker, Join{name}, c.Timeout)
 			idle := true
@@ -27,6 +33,19 @@ func (c *cluster) consume(name string) func(p *sim.Proc) {
 			if err != nil || idle {
 				p.Sleep(c.Poll)
 			}
+		}
+	}
+}
+
+// beat keeps a busy consumer in its group. Otherwise a long batch would cost it the partition, and the next owner would
+// fail at the same batch. Joined is when the consumer last asked for partitions.
+func (c *cluster) beat(p *sim.Proc, name string, joined *time.Duration) {
+	for interval := c.Session / 4; ; {
+		p.Sleep(interval)
+		if p.Elapsed()-*joined >= interval {
+			p.Go("heartbeat", func(p *sim.Proc) {
+				_, _ = sim.Call[Assignment](p, sim.Pick(p.Rand("heartbeats"), c.names), Join{name}, c.Timeout)
+			})
 		}
 	}
 }

@@ -43,7 +43,8 @@
 // does its position move past the event.
 //
 // Consumers. Each partition belongs to one consumer. If a consumer is silent for the time session, the others
-// get its partitions. A generation number keeps the old consumer from moving the position.
+// get its partitions. A generation number keeps the old consumer from moving the position. A busy consumer
+// sends heartbeats in the background.
 //
 // Exactly once. The database stores the position together with the results, and rejects a batch that does not begin
 // there.

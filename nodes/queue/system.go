@@ -53,6 +53,7 @@ var System = &scenarios.System{
 		{Name: "consumers", Help: "the nodes that process events", Find: func(c *scenarios.Cluster) []string { return of(c).consumers }},
 		{Name: "database", Help: "the node with the results", Find: func(*scenarios.Cluster) []string { return []string{databaseName} }},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     func(c *scenarios.Cluster) { Place(c, nil) },
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -74,34 +75,35 @@ const databaseName = "db"
 
 // settings are the knobs.
 type settings struct {
-	Partitions  int           `default:"4" min:"1" help:"number of partitions; each belongs to one consumer at a time"`
-	Replication int           `default:"3" min:"1" help:"number of copies of each partition"`
+	Partitions  int           `default:"4" draw:"1 2 4" min:"1" help:"number of partitions; each belongs to one consumer at a time"`
+	Replication int           `default:"3" draw:"2 3 3" min:"1" help:"number of copies of each partition"`
 	Acks        string        `default:"all" choices:"all one" help:"which copies must have an event before it is acknowledged: all in sync, or the first one"`
-	MinInSync   int           `default:"2" min:"1" help:"number of copies in sync without which a partition refuses events"`
+	MinInSync   int           `default:"2" draw:"1 2" min:"1" help:"number of copies in sync without which a partition refuses events"`
 	Unclean     bool          `default:"false" help:"a copy that lacks events can replace the last one that has them all"`
 	Flush       bool          `default:"true" help:"brokers write events to the disk before they acknowledge them; Kafka does not"`
-	Idempotent  bool          `default:"true" help:"producers number their events, so brokers recognise retries"`
-	Consumers   int           `default:"2" min:"1" help:"number of nodes that process events"`
-	Delivery    string        `default:"exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
-	Batch       int           `default:"10" min:"1" help:"number of events that a consumer takes at a time"`
+	Idempotent  bool          `default:"true" draw:"true false" help:"producers number their events, so brokers recognise retries"`
+	Consumers   int           `default:"2" draw:"1 2 3" min:"1" help:"number of nodes that process events"`
+	Delivery    string        `default:"exactly-once" draw:"at-most-once at-least-once exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
+	Batch       int           `default:"10" draw:"30 100" min:"1" help:"number of events that a consumer takes at a time"`
 	Process     time.Duration `default:"2ms" min:"0s" help:"CPU time of a consumer per event"`
-	Poison      uint64        `default:"0" help:"one event in this number cannot be processed; 0 means none"`
+	Poison      uint64        `default:"0" draw:"0 0 50" help:"one event in this number cannot be processed; 0 means none"`
 	DeadLetters bool          `default:"true" help:"events that cannot be processed go to a dead-letter queue, and have no effect"`
 	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries such an event first"`
-	Session     time.Duration `default:"1s" min:"10ms" help:"silence after which a consumer loses its partitions"`
+	Session     time.Duration `default:"1s" draw:"300ms 1s" min:"10ms" help:"silence after which a consumer loses its partitions"`
 	Poll        time.Duration `default:"50ms" min:"1ms" help:"pause of a consumer that has nothing to do"`
 	Silence     time.Duration `default:"600ms" min:"200ms" help:"silence after which a broker is taken for dead"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a broker per request"`
-	Fsync       time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync       time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout     time.Duration `default:"300ms" min:"1ms" help:"how long nodes wait for each other"`
 }
 
 // mutants break the rules of the protocol.
 type mutants struct {
 	ForgetsTail          bool `breaks:"Q1: a broker that restarts drops events that other copies may lack, as Kafka did before version 0.11 (KIP-101)" scenario:"power-loss" check:"acknowledged-events" seeds:"20"`
+	BeatsBetweenBatches  bool `breaks:"Q2: a busy consumer sends no heartbeats, so it loses its partition before it can commit" scenario:"long-batches" check:"processed" seeds:"10" knobs:"delivery=at-least-once" storm:"storm-at-least-once"`
 	StoresDeadLetters    bool `breaks:"Q2: a consumer stores a result for an event that it has put aside" scenario:"dead-letters" check:"processed" seeds:"3" knobs:"poison=50"`
 	SearchesRecentEvents bool `breaks:"Q3: a broker ignores sequence numbers, and looks for a retried event among the last 1,000" scenario:"late-retries" check:"once" seeds:"3"`
-	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once"`
+	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once" storm:"storm-at-most-once"`
 	SpreadsKeys          bool `breaks:"Q4: events with the same key go to different partitions" scenario:"calm" check:"ordered" seeds:"3"`
 	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
 }
