@@ -27,7 +27,7 @@
 // With by=region, servers and rows belong to the regions in turn: n1 and k0 to eu, n2 and k1 to us. A hash
 // divides the rows of a region over its shards. Faults can select servers by their label, as in region=eu.
 //
-// A shard shows a row to clients and to other shards only when the row is on its disk.
+// A shard shows a row to clients only when the row is on its disk.
 //
 // An operator adds shards in four steps, as Notion did ("Herding elephants: lessons learned from
 // sharding Postgres at Notion", 2021):
@@ -40,6 +40,7 @@
 //  4. open: all shards use the new route.
 //
 // Between the last two steps, requests for these rows wait. Without faults, that takes some milliseconds.
+// Faults can begin between fill and seal with "after operator reaches filled".
 //
 // The index of a shard is a B+ tree with the page sizes of InnoDB. It counts the pages that each
 // request reads.

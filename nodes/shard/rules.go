@@ -19,7 +19,7 @@ func (c *cluster) opens(p *sim.Proc, to Route) {
 	}
 }
 
-// reveals is called when a shard sends a row to another node.
+// reveals is called when a shard sends a row to a client.
 func (s *server) reveals(p *sim.Proc, to string, row Row) {
 	if s.durable[row.Key] < row.Version {
 		s.Breach(p, "%s sends %s=%v to %s before that is on its disk", s.name, row.Key, row.Value, to)

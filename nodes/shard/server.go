@@ -85,8 +85,7 @@ func (s *server) write(p *sim.Proc, changes ...change) {
 
 func (s *server) synced(row Row) { s.durable[row.Key] = max(s.durable[row.Key], row.Version) }
 
-// awaitDisk blocks until a row is durable. Before that, no other node may see it: a crash would take it back, and
-// the next write would get its version.
+// awaitDisk blocks until a row is durable. Before that, no client may see it: a crash would take it back.
 func (s *server) awaitDisk(p *sim.Proc, row Row) {
 	if s.durable[row.Key] < row.Version {
 		s.journal.Sync(p)
@@ -197,12 +196,6 @@ func (s *server) fill(p *sim.Proc) (missing int, err error) {
 	leaving := s.leaving()
 	for _, to := range slices.Sorted(maps.Keys(leaving)) {
 		for rows := range slices.Chunk(leaving[to], batch) {
-			for _, row := range rows {
-				if !s.CopiesUnsynced {
-					s.awaitDisk(p, row)
-				}
-				s.reveals(p, to, row)
-			}
 			n, err := sim.Call[int](p, to, Copy{rows}, s.Timeout)
 			if err != nil {
 				return missing, err

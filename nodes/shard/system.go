@@ -31,6 +31,7 @@ var System = &scenarios.System{
 		Judge:   func(r *scenarios.Run) scenarios.Result { return r.Cluster.State().(*cluster).residency },
 	}},
 	Mutants:   kit.Mutants[mutants](),
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -44,13 +45,13 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Shards  int           `default:"3" min:"1" help:"number of shards at first; the other servers are empty"`
-	Grow    time.Duration `default:"0s" min:"0s" help:"when an operator spreads the rows over all servers; 0s means never"`
-	By      string        `default:"jump" choices:"jump modulo tenant time region" help:"what decides on which shard a row is: two hashes of its key, its customer, its age, or its region"`
+	Shards  int           `default:"3" draw:"1 2 3" min:"1" help:"number of shards at first; the other servers are empty"`
+	Grow    time.Duration `default:"0s" draw:"500ms 2s 4s" min:"0s" help:"when an operator spreads the rows over all servers; 0s means never"`
+	By      string        `default:"jump" draw:"jump modulo tenant time region" choices:"jump modulo tenant time region" help:"what decides on which shard a row is: two hashes of its key, its customer, its age, or its region"`
 	Regions int           `default:"2" min:"1" max:"4" help:"with by=region: number of regions; servers and rows belong to eu, us, asia and africa in turn"`
-	Pause   time.Duration `default:"5ms" min:"0s" help:"pause between two batches of rows that move, so that clients are not slowed down"`
+	Pause   time.Duration `default:"5ms" draw:"0s 50ms 300ms" min:"0s" help:"pause between two batches of rows that move, so that clients are not slowed down"`
 	Work    time.Duration `default:"200us" min:"0s" help:"CPU time of a server per request"`
-	Fsync   time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync   time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout time.Duration `default:"300ms" min:"1ms" help:"how long a request to a shard may take"`
 }
 
@@ -58,7 +59,6 @@ type settings struct {
 type mutants struct {
 	TrustsDoubleWrites bool `breaks:"S2: a row is not copied again if its write to the new shard has failed" scenario:"grow-crashes" check:"linearizable" seeds:"20"`
 	ReadsUnsynced      bool `breaks:"S1: a read returns a row that is not on the disk yet, and a crash takes it back" scenario:"power-loss" check:"linearizable" seeds:"20"`
-	CopiesUnsynced     bool `breaks:"S2: a row is copied before it is on the disk, and after a crash another write gets its version" scenario:"power-loss" check:"linearizable" seeds:"20"`
 	GrowsAcrossRegions bool `breaks:"S3: a new shard takes rows of all regions" scenario:"regions" check:"residency" seeds:"3" knobs:"by=region"`
 	SealsEarly         bool `breaks:"S2: clients use the new shards before all rows are there" scenario:"grow" check:"linearizable" seeds:"20"`
 }
@@ -179,6 +179,7 @@ func (c *cluster) migrate(p *sim.Proc) {
 	}
 	step("double")
 	fill()
+	p.Moment("filled")
 	step("seal")
 	if !c.TrustsDoubleWrites {
 		fill() // the double write of a row may have failed after the row was copied

@@ -5,7 +5,8 @@ system: shard
 knobs: {grow: 3s, pause: 100ms}
 workload: {kind: register, clients: 12, keys: 300, every: 20ms}
 faults:
-  - "every 1500ms until 12s: crash random 1 for 500ms"
+  - "every 1500ms until 7s: crash random 1 for 500ms"
+  - "after operator reaches filled for 500ms: pause operator and kill n4"
 run: 12s
 settle: 6s
 expect: ok

@@ -1,0 +1,8 @@
+package shard
+
+import "github.com/orrery-sim/orrery/scenarios"
+
+// worlds are the settings that a dense storm draws. The promises hold for all settings.
+var worlds = scenarios.Worlds{
+	Nodes: []int{2, 3, 4, 5},
+}
