@@ -33,6 +33,7 @@ var System = &scenarios.System{
 		}},
 	},
 	Mutants:   kit.Mutants[mutants](),
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -49,12 +50,12 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Phases      int           `default:"2" min:"2" max:"3" help:"two-phase commit, or three-phase commit"`
-	Cooperative bool          `default:"false" help:"with two phases: while the coordinator is silent, a participant asks the others for the decision"`
-	Patience    time.Duration `default:"1s" min:"10ms" help:"silence after which a participant takes the coordinator for dead"`
-	LockWait    time.Duration `default:"100ms" min:"1ms" help:"how long a transaction waits for a lock before it is aborted"`
+	Phases      int           `default:"2" draw:"2 3 3 3" min:"2" max:"3" help:"two-phase commit, or three-phase commit"`
+	Cooperative bool          `default:"false" draw:"false true" help:"with two phases: while the coordinator is silent, a participant asks the others for the decision"`
+	Patience    time.Duration `default:"1s" draw:"50ms 300ms 1s" min:"10ms" help:"silence after which a participant takes the coordinator for dead"`
+	LockWait    time.Duration `default:"100ms" draw:"20ms 100ms" min:"1ms" help:"how long a transaction waits for a lock before it is aborted"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
-	Fsync       time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync       time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout     time.Duration `default:"300ms" min:"1ms" help:"how long a server waits for another one"`
 }
 
@@ -62,7 +63,7 @@ type settings struct {
 type mutants struct {
 	AbortsAlone      bool `breaks:"C1: a participant that has voted yes aborts when the coordinator is silent" scenario:"partitions" check:"atomic" seeds:"20"`
 	TellsEarly       bool `breaks:"C1: the coordinator announces the decision before it is on the disk" scenario:"crashes" check:"atomic" seeds:"50"`
-	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3"`
+	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3" storm:"storm-crashes"`
 }
 
 // counts become the measures of a run.

@@ -3,6 +3,7 @@ package quorum
 import (
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -79,5 +80,35 @@ func TestStaleness(t *testing.T) {
 		if t.Log(text); math.Abs(share-c.want) > c.error {
 			t.Error(text)
 		}
+	}
+}
+
+func TestUnionNeedsSets(t *testing.T) {
+	sc, err := System.Scenario("calm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = scenarios.NewRun(sc, scenarios.Options{Knobs: scenarios.Values{"merge": "union"}})
+	if err == nil || !strings.Contains(err.Error(), "union needs the workload set") {
+		t.Errorf("the error is %v", err)
+	}
+}
+
+// TestReadsOfSets checks that reads of sets are stale with small quorums, and only then.
+func TestReadsOfSets(t *testing.T) {
+	for size, want := range map[string]string{"1": "violated", "2": "ok"} {
+		sc, err := System.Scenario("carts-stale")
+		if err != nil {
+			t.Fatal(err)
+		}
+		sc.Checks = []string{"reads-last-write"}
+		r, err := scenarios.NewRun(sc, scenarios.Options{Seed: 1, Knobs: scenarios.Values{"r": size, "w": size}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if report := r.Execute(nil); report.Status != want {
+			t.Errorf("r = w = %s: %s, expected %s: %s", size, report.Status, want, report.Reason)
+		}
+		r.Close()
 	}
 }

@@ -34,6 +34,7 @@ var System = &scenarios.System{
 		Name: "leaseholder", Help: "the leaseholder of the first range",
 		Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "leaseholder") },
 	}},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return of(sc).connect() },
@@ -43,17 +44,17 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Level      string        `default:"serializable" choices:"serializable strict-serializable" help:"the isolation level that the check isolated demands; only serializable is promised"`
-	Commit     string        `default:"parallel" choices:"parallel sequential" help:"a transaction writes its record while its intents are replicated, or afterwards"`
+	Commit     string        `default:"parallel" draw:"parallel parallel sequential" choices:"parallel sequential" help:"a transaction writes its record while its intents are replicated, or afterwards"`
 	CommitWait bool          `default:"false" help:"before it answers, a gateway waits for max-offset, so that every clock has passed the commit, as Spanner does"`
 	MaxOffset  time.Duration `default:"500ms" min:"0s" help:"the largest difference between two clocks that the servers expect"`
 	Lease      time.Duration `default:"3s" min:"10ms" help:"how long a lease lasts; must be above max-offset"`
-	SplitAt    int           `default:"8" min:"1" help:"a range with more keys is split"`
-	Move       time.Duration `default:"0s" min:"0s" help:"interval at which a leaseholder moves a random replica, or its lease; 0s means never"`
+	SplitAt    int           `default:"8" draw:"2 8" min:"1" help:"a range with more keys is split"`
+	Move       time.Duration `default:"0s" draw:"0s 100ms 300ms 1s" min:"0s" help:"interval at which a leaseholder moves a random replica, or its lease; 0s means never"`
 	Replicas   int           `default:"3" min:"1" help:"number of replicas of each range"`
-	Heartbeat  time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of a leader"`
+	Heartbeat  time.Duration `default:"100ms" draw:"30ms 100ms" min:"1ms" help:"interval between the heartbeats of a leader"`
 	Patience   time.Duration `default:"500ms" min:"10ms" help:"a replica starts an election after one to two times this silence of its leader"`
 	Work       time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
-	Fsync      time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Retry      time.Duration `default:"300ms" min:"1ms" help:"how long a server waits for an answer before it asks again"`
 }
 

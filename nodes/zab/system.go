@@ -39,6 +39,7 @@ var System = &scenarios.System{
 		scenarios.Role{Name: "leader", Help: "the leader of the newest epoch"},
 		scenarios.Role{Name: "followers", Help: "all other servers that are up"},
 	),
+	Worlds:    worlds,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,
@@ -52,15 +53,15 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Reads   string        `default:"local" choices:"local ordered" help:"a server answers reads from its own state, which can be old, or has them ordered like writes"`
-	Session time.Duration `default:"2s" min:"100ms" help:"silence after which a session expires and its locks are released"`
+	Reads   string        `default:"local" draw:"local ordered" choices:"local ordered" help:"a server answers reads from its own state, which can be old, or has them ordered like writes"`
+	Session time.Duration `default:"2s" draw:"200ms 500ms 2s" min:"100ms" help:"silence after which a session expires and its locks are released"`
 	Fencing bool          `default:"true" help:"the resource behind a lock refuses holders that are older than the last one"`
-	Herd    bool          `default:"false" help:"clients that wait for a lock all watch its holder, instead of the client before them"`
-	Tick    time.Duration `default:"100ms" min:"1ms" help:"interval between signs of life"`
+	Herd    bool          `default:"false" draw:"false true" help:"clients that wait for a lock all watch its holder, instead of the client before them"`
+	Tick    time.Duration `default:"100ms" min:"1ms" help:"interval between signs of life, and timeout in elections; must exceed two round trips"`
 	Silence time.Duration `default:"400ms" min:"10ms" help:"silence after which a follower and its leader give each other up"`
-	LogKeep uint64        `default:"200" min:"1" help:"number of log entries kept for servers that are behind; a server further behind copies all data"`
+	LogKeep uint64        `default:"200" draw:"1 5 60" min:"1" help:"number of log entries kept for servers that are behind; a server further behind copies all data"`
 	Work    time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
-	Fsync   time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync   time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 }
 
 // mutants break the rules of the protocol.
@@ -71,7 +72,7 @@ type mutants struct {
 	StrandsFollowers       bool `breaks:"Z8: a connected follower that falls behind the kept log gets no copy" scenario:"slow-follower" check:"catch-up" seeds:"5" knobs:"log-keep=5"`
 	IgnoresTokens          bool `breaks:"Z9: the resource does not compare fencing tokens" scenario:"paused-holder-fenced" check:"one-writer" seeds:"10" storm:"storm-locks"`
 	ForgetsTokens          bool `breaks:"Z9: the resource forgets the newest token when it restarts" scenario:"resource-restarts" check:"one-writer" seeds:"20" storm:"storm-locks"`
-	LeavesOrphans          bool `breaks:"progress: after a lost answer, a client keeps a key alive that it does not know of, and blocks the lock" scenario:"storm-locks" check:"progress" seeds:"20" storm:"storm-locks"`
+	LeavesOrphans          bool `breaks:"progress: after a lost answer, a client keeps a key alive that it does not know of, and blocks the lock" scenario:"lock-lost-answer" check:"progress" seeds:"5" storm:"storm-locks"`
 }
 
 // counts become the measures of a run.
