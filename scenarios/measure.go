@@ -50,8 +50,15 @@ var totals = []struct {
 	{Measure{Name: "fsyncs-per-operation", Help: "syncs of all disks, divided by operations"}, func(r *Report) (float64, bool) {
 		return float64(r.Syncs) / float64(len(r.history.Ops)), len(r.history.Ops) > 0
 	}},
-	{Measure{Name: "longest-outage", Help: "longest time in which clients waited and none got an answer", Unit: UnitTime}, func(r *Report) (float64, bool) {
+	{Measure{Name: "longest-outage", Help: "longest time in which operations failed and none succeeded", Unit: UnitTime}, func(r *Report) (float64, bool) {
 		return float64(r.Longest), true
+	}},
+	{Measure{Name: "max-latency", Help: "longest time that a successful operation took", Unit: UnitTime}, func(r *Report) (float64, bool) {
+		longest := time.Duration(0)
+		for _, p := range r.Phases {
+			longest = max(longest, p.Max)
+		}
+		return float64(longest), longest > 0
 	}},
 	{Measure{Name: "stale-reads", Help: "reads that returned an overwritten value", Unit: UnitShare}, func(r *Report) (float64, bool) {
 		if s := r.Staleness(); s != nil {

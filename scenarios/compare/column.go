@@ -53,7 +53,7 @@ func newSample(r *scenarios.Report) *sample {
 		}
 	}
 	for _, m := range r.Totals() {
-		s.put(Row{Name: m.Name, Help: m.Help, Unit: m.Unit, greatest: m.Name == outage || m.Name == oldest}, m.Value)
+		s.put(Row{Name: m.Name, Help: m.Help, Unit: m.Unit, greatest: m.Name == outage || m.Name == oldest || m.Name == slowest}, m.Value)
 	}
 	for _, m := range r.Measures {
 		s.put(Row{Name: m.Name, Help: m.Help, Unit: m.Unit, own: true}, m.Value)
@@ -72,6 +72,7 @@ const (
 	available  = "available"
 	messages   = "messages-per-operation"
 	outage     = "longest-outage"
+	slowest    = "max-latency"
 	staleReads = "stale-reads"
 	oldest     = "oldest-stale-read"
 	lostWrites = "lost-writes"
@@ -84,9 +85,9 @@ const all = "operation"
 
 // latency returns the row of a percentile. Without a kind of operation, it is that of all operations.
 func latency(op string, percent int) Row {
-	r := Row{Name: op + "-p50", Help: "median latency", Unit: scenarios.UnitTime, op: cmp.Or(op, all), percent: percent}
+	r := Row{Name: op + "-p50", Help: "median latency of successes", Unit: scenarios.UnitTime, op: cmp.Or(op, all), percent: percent}
 	if percent != 50 {
-		r.Name, r.Help = op+"-p99", "99th percentile of the latency"
+		r.Name, r.Help = op+"-p99", "99th percentile of the latency of successes"
 	}
 	r.Name = strings.TrimPrefix(r.Name, "-")
 	return r

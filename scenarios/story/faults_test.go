@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 // TestEffects has a sentence for each fault.
@@ -12,5 +13,12 @@ func TestEffects(t *testing.T) {
 		if effects[e.Name] == "" {
 			t.Errorf("no sentence says what %q does", e.Name)
 		}
+	}
+}
+
+func TestNodesAreNamedOnce(t *testing.T) {
+	report := &scenarios.Report{Timeline: []scenarios.Moment{{Who: "fault", Text: "pause n3 n3 n4"}}}
+	if got := new(draft).effect(faultsOf(report, nil)[0]); got != "n3 and n4 are paused." {
+		t.Error(got)
 	}
 }

@@ -35,7 +35,11 @@ func (t *telling) outage(harm *trouble) {
 		}
 	}
 	o.share()
-	o.stops()
+	o.delay()
+	told := len(o.told)
+	if o.stops(); len(o.told) == told && o.phase != nil {
+		o.commonError()
+	}
 	if o.isFinal() {
 		for _, n := range o.run.Nodes() {
 			o.stuck(n.Name)
@@ -62,6 +66,39 @@ func (o *outage) share() {
 	}
 }
 
+// commonError tells the error that most of the clients saw. It serves if their calls show no cause, as with programs.
+func (o *outage) commonError() {
+	count := map[string]int{}
+	for _, op := range o.ops {
+		if count[op.Error]++; op.Error != "" && 2*count[op.Error] > len(o.ops) {
+			o.say(86, op.ReturnEvent, nil, "%s failed operations end with the error %q.", o.most(), op.Error)
+			return
+		}
+	}
+}
+
+// most begins a sentence about most of the sample.
+func (o *outage) most() string {
+	if o.partial {
+		return "At first, most"
+	}
+	return "Most of the"
+}
+
+// delay tells how slow the operations of the phase were, and the last milestone for which the first of them waited.
+func (o *outage) delay() {
+	if o.slow == nil {
+		return
+	}
+	o.say(97, o.since, nil, "Operations take up to %s to succeed.", lengthText(o.slow.Max))
+	for _, m := range slices.Backward(o.report.Timeline) {
+		if m.Who != "fault" && m.Event > o.since && m.Event < o.ops[0].ReturnEvent {
+			o.say(88, m.Event, []string{m.Who}, "%s %s.", m.Who, m.Text)
+			return
+		}
+	}
+}
+
 // silence tells of the outage, if there is one.
 func (o *outage) silence() {
 	if o.whole.Length() == 0 {
@@ -74,7 +111,7 @@ func (o *outage) silence() {
 			break
 		}
 	}
-	length := lengthText(o.whole)
+	length := lengthText(o.whole.Length())
 	if o.success == nil {
 		o.say(97, o.since, nil, "No operation succeeds from now on, although clients try for %s.", length)
 		return
@@ -83,8 +120,8 @@ func (o *outage) silence() {
 	o.recovery()
 }
 
-// lengthText rounds the length of an outage as the report does.
-func lengthText(p scenarios.Period) string { return scenarios.TimeMeasure("", "", p.Length()).Text() }
+// lengthText rounds a length of time as the report does.
+func lengthText(d time.Duration) string { return scenarios.TimeMeasure("", "", d).Text() }
 
 // recovery tells which operation was the first to succeed again, and the last milestone before, of the server that
 // answered it if there is one.
@@ -136,7 +173,7 @@ func (o *outage) relapse() bool {
 	if n == 1 {
 		verb = "succeeds"
 	}
-	length := lengthText(next)
+	length := lengthText(next.Length())
 	o.say(85, first, nil, "%s %s, then none for the next %s.", record.Count(n, "operation"), verb, length)
 	return true
 }

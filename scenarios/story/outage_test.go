@@ -58,6 +58,9 @@ var outageClaims = []claim{
 			return p.Operations-p.OK == number(part[1]) && p.Operations == number(part[2]) && near(part[3], p.From) && near(part[4], p.To)
 		})
 	}},
+	{`^Operations take up to (\S+) to succeed\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+		return slices.ContainsFunc(report.Phases, func(p scenarios.Phase) bool { return p.From <= s.At && s.At < p.To && near(part[1], p.Max) })
+	}},
 	{`^(\d+) operations? succeeds?, then none for the next (\S+)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		return slices.ContainsFunc(report.Outages, func(p scenarios.Period) bool {
 			return p.From >= s.At && near(part[2], p.Length()) && succeeded(report, s.At-1, p.From+1) == number(part[1]) && succeeded(report, p.From, p.To) == 0

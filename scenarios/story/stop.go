@@ -144,11 +144,7 @@ func (o *outage) sayStops(group []stop, names []string) {
 		what = "slow"
 	}
 	most := func(nodes []string, format string, args ...any) {
-		subject := "Most of the"
-		if o.partial {
-			subject = "At first, most"
-		}
-		o.say(90, first.event, nodes, "%s %s", subject, fmt.Sprintf(format, args...))
+		o.say(90, first.event, nodes, "%s %s", o.most(), fmt.Sprintf(format, args...))
 	}
 	switch why := first.why; why {
 	case "":

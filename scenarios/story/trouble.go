@@ -19,6 +19,7 @@ type trouble struct {
 	ops     []checker.Operation  // a sample of those in the window
 	whole   scenarios.Period     // the outage in which they waited, if any
 	phase   *scenarios.Phase     // or else the phase in which they failed, if no check names them
+	slow    *scenarios.Phase     // or the one in which they were slow
 	success *checker.Operation   // the first success after the outage, if any
 
 	window
@@ -38,7 +39,9 @@ func troubleOf(report *scenarios.Report) *trouble {
 	var t *trouble
 	switch c := broken(report); {
 	case c == nil && report.Outcome() != sim.Crashed:
-		t = greatestHarm(report)
+		if t = greatestHarm(report); len(t.all) == 0 {
+			t = slowness(report)
+		}
 	case c != nil && isAboutService(c):
 		t = offence(report, c.Operations)
 	}
@@ -75,13 +78,44 @@ func greatestHarm(report *scenarios.Report) *trouble {
 	if worst.Unsuccessful() <= factor*len(t.all) {
 		return t
 	}
-	ops := failures(report, func(op *checker.Operation) bool {
-		return time.Duration(op.Call) >= max(worst.From, started) && time.Duration(op.Call) < worst.To
-	})
+	failuresOf := func(p scenarios.Phase) []*checker.Operation {
+		return failures(report, func(op *checker.Operation) bool {
+			return time.Duration(op.Call) >= max(p.From, started) && time.Duration(op.Call) < p.To
+		})
+	}
+	ops := failuresOf(worst)
 	if len(ops) < max(few, worst.Operations/100) {
 		return t
 	}
+	calm := report.Phases[0] // no fault is to blame if half as many failed before
+	if before := failuresOf(calm); len(before) >= few && 2*len(before)*worst.Operations >= len(ops)*calm.Operations {
+		worst, ops = calm, before
+	}
 	return &trouble{all: ops, phase: &worst}
+}
+
+// slowness returns the slowest operations, if a fault has made them ten times as slow as usual. Otherwise it returns nil.
+func slowness(report *scenarios.Report) *trouble {
+	const factor = 10
+	var slowest scenarios.Phase
+	var usual time.Duration
+	for _, p := range report.Phases {
+		if usual = cmp.Or(usual, p.P50); len(p.Faults) > 0 && p.Max > slowest.Max {
+			slowest = p
+		}
+	}
+	if slowest.Max <= max(scenarios.Gap, factor*usual) {
+		return nil
+	}
+	t, all := &trouble{slow: &slowest}, report.History().Ops
+	for i := range all {
+		op, call := &all[i], time.Duration(all[i].Call)
+		inPhase := call >= slowest.From && call < slowest.To
+		if op.Outcome == checker.OutcomeOK && inPhase && time.Duration(op.Return)-call > slowest.Max/2 {
+			t.all = append(t.all, op)
+		}
+	}
+	return t
 }
 
 // offence returns the trouble of the operations that a check names. It is the longest outage, if half of them

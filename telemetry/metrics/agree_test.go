@@ -110,16 +110,15 @@ func compareTexts(t *testing.T, r *scenarios.Report) {
 	if line := strings.Split(text.String(), "\n")[2]; line != "harm      "+parsed.Harm[0] {
 		t.Errorf("the report begins with %q", line)
 	}
-	if (r.Story != nil) != (len(r.Errors) > 0) {
-		t.Fatalf("errors %v, but the story %v", r.Errors, r.Story)
-	}
 	if r.Story == nil {
-		return
+		t.Fatalf("no story of %q", parsed.Harm)
 	}
 	worst := slices.MaxFunc(r.Phases, func(a, b scenarios.Phase) int { return a.Unsuccessful() - b.Unsuccessful() })
 	number := fmt.Sprintf(" %d of ", worst.Unsuccessful())
 	if r.Longest > 0 {
 		number = fmt.Sprintf(" for %.3gs", r.Longest.Seconds())
+	} else if len(r.Errors) == 0 {
+		number = fmt.Sprint(" up to ", r.Phases[1].Max.Round(time.Millisecond))
 	}
 	if !strings.Contains(r.Story.String(), number) || !strings.Contains(strings.Join(parsed.Harm, " "), number) {
 		t.Errorf("harm and story do not both say %q:\n%s", number, text.String())
