@@ -107,8 +107,8 @@ func arrivals(w *sim.World) (sum uint64) {
 }
 
 // end stops counting, and returns what the log says of the action's subject.
-func (t *tally) end() (met Met, idle string) {
-	met, idle = t.count()
+func (t *tally) end() (Met, string) {
+	met, idle := t.count()
 	t.count, t.ended = func() (Met, string) { return met, idle }, true
 	if t.entry.affects == nil {
 		return Met{}, ""

@@ -29,7 +29,7 @@ func Lines(in *bufio.Reader, p *Problems, most int, each func(line []byte, numbe
 			p.Add(At(number, 1), "the line is longer than 4 MiB")
 			return nil
 		}
-		if err == bufio.ErrBufferFull {
+		if errors.Is(err, bufio.ErrBufferFull) {
 			long = append(long, part...)
 			continue
 		}
