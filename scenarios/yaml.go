@@ -253,6 +253,7 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 			s.Checks = append(s.Checks, objectives.Name)
 		}
 	}
+	r.fixWorld(s)
 	return s
 }
 

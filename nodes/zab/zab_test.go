@@ -28,3 +28,19 @@ func TestWakeUps(t *testing.T) {
 		}
 	}
 }
+
+// TestStormTakesLocks checks that the seed does not draw another workload than the file names.
+func TestStormTakesLocks(t *testing.T) {
+	sc, err := System.Scenario("storm-locks")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := scenarios.NewRun(sc, scenarios.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Close()
+	if r.Execute(nil); of(r.Cluster).counts.Releases == 0 {
+		t.Error("no client has released a lock")
+	}
+}
