@@ -18,6 +18,7 @@ var worlds = scenarios.Worlds{
 		{Check: "progress", If: randomTimeouts, Holds: hasRandomTimeouts},
 		{Check: "catch-up", If: randomTimeouts, Holds: hasRandomTimeouts},
 		{Check: "progress", If: calmChanges, Holds: hasCalmChanges},
+		{Check: "progress", If: "retry is longer than a request takes", Holds: waitsForAnswers},
 		{Check: "catch-up", If: calmChanges, Holds: hasCalmChanges},
 	},
 }
@@ -49,4 +50,9 @@ func hasSafeLease(s *scenarios.Scenario, v scenarios.Values) bool {
 // hasRandomTimeouts is needed to end split votes (Ongaro, section 3.4).
 func hasRandomTimeouts(_ *scenarios.Scenario, v scenarios.Values) bool {
 	return v.Duration("election-max") > v.Duration("election-min")
+}
+
+// waitsForAnswers allows four round trips and two syncs: to connect, ask, forward and replicate.
+func waitsForAnswers(s *scenarios.Scenario, v scenarios.Values) bool {
+	return v.Duration("retry") > 8*s.Link.Latency.Mean()+2*v.Duration("fsync")
 }
