@@ -67,6 +67,9 @@
 // are targets besides single servers, by default all roles of the system. The report lists
 // the faults of a run. A scenario with the same faults runs the same, see [Run.Schedule].
 //
+// With "dense: true", a storm has several faults a second, and the seed also draws the world: see
+// [Worlds]. "vary: [latency, keys]" limits what it draws. [Run.Saved] has both world and faults.
+//
 // # Lessons
 //
 // A scenario can have a lesson: questions that its runs answer.

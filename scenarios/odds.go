@@ -49,6 +49,9 @@ func FindOdds(ctx context.Context, s *Scenario, o Options, futures int, progress
 	} else if report.Outcome() == sim.OK || report.Outcome() == sim.Unknown {
 		return nil, fmt.Errorf("%s, seed %d: %s, expected a run that fails\nhint: orrery sweep %s finds seeds that fail", odds.Scenario, o.Seed, report.Status, s.Argument())
 	}
+	if s.isDense() { // it would draw other faults in each future
+		s, o.Faults, o.Places, o.Labels = run.Saved(), nil, nil, nil
+	}
 	moments := report.turns(run.Scenario.Run)
 	last := len(moments) - 1
 	known := map[int]int{last: futures}

@@ -136,3 +136,15 @@ func TestRunWhoseMomentNeverCameIsNotOK(t *testing.T) {
 		t.Errorf("%s: %s", rep.Status, rep.Reason)
 	}
 }
+
+func TestFileFixesWhatItSets(t *testing.T) {
+	s := parseVaried(t, strings.Replace(calm, "keys: 2", "keys: 2, reads: 0.4", 1)+denseStorm+"nodes: 1\nlink: {latency: 3ms}")
+	var names []string
+	for _, d := range execute(t, s, Options{Until: 1}).Drawn {
+		name, _, _ := strings.Cut(d, "=")
+		names = append(names, name)
+	}
+	if got, want := strings.Join(names, " "), "keys every delay limit mode"; got != want {
+		t.Errorf("the seed draws %s, want %s", got, want)
+	}
+}
