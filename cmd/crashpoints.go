@@ -44,6 +44,7 @@ The server boots 10ms later. The seed decides which unsynced data survives, so o
 	}
 	s.registerSeed(c)
 	s.registerChanges(c)
+	c.Flags().DurationVar(&s.length, "for", 0, "`TIME` run for this virtual time, such as 1s, instead of that of the scenario")
 	c.Flags().StringVar(&node, "node", "", "`NAME` the server that loses power, if there are several")
 	return c
 }
@@ -51,7 +52,7 @@ The server boots 10ms later. The seed decides which unsynced data survives, so o
 // tryCrashpoints prints the outcomes of all points, and the first failures.
 func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) error {
 	const mostShown = 3
-	var failures []string
+	var failures, untested []string
 	outcomes, worst := map[string]int{}, sim.OK
 	bar := newProgress(c.ErrOrStderr(), uint64(len(search.Points)))
 	for i, point := range search.Points {
@@ -63,12 +64,16 @@ func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) e
 			bar.end()
 			return err
 		}
-		if outcomes[report.Status]++; report.Outcome() != sim.OK {
-			if worst == sim.OK || worst == sim.Unknown {
+		name, text := report.Status, fmt.Sprintf("\n%s: %s\n  %s", point.Text, report.Reason, report.Command)
+		switch {
+		case report.NotTested:
+			name, untested = "not tested", append(untested, text)
+		case report.Outcome() != sim.OK:
+			if failures = append(failures, text); worst == sim.OK || worst == sim.Unknown {
 				worst = report.Outcome()
 			}
-			failures = append(failures, fmt.Sprintf("\n%s: %s\n  %s", point.Text, report.Reason, report.Command))
 		}
+		outcomes[name]++
 		bar.update(uint64(i+1), fmt.Sprintf(", %d failed", len(failures)))
 	}
 	bar.end()
@@ -77,12 +82,13 @@ func tryCrashpoints(c *cobra.Command, search *crashpoints.Search, head string) e
 		lines = append(lines, fmt.Sprintf("  %d %s", outcomes[name], name))
 	}
 	lines = append(lines, failures[:min(len(failures), mostShown)]...)
+	lines = append(lines, untested[:min(len(untested), 1)]...)
 	switch _, err := fmt.Fprintln(c.OutOrStdout(), strings.Join(lines, "\n")); {
 	case err != nil:
 		return err
 	case worst != sim.OK:
 		return exit(worst.ExitCode())
-	case c.Context().Err() != nil:
+	case c.Context().Err() != nil || 2*len(untested) > len(search.Points):
 		return exit(sim.Unknown.ExitCode())
 	}
 	return nil

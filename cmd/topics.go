@@ -84,7 +84,7 @@ func faultTopic() topic {
 }
 
 func stormTopic() topic {
-	t := topic{name: "storms", about: "random faults within a budget. The seed chooses from these families"}
+	t := topic{name: "storms", about: "random faults within a budget; \"dense: true\" finds more. The seed chooses from these families"}
 	for _, f := range faults.Families {
 		line := f.Doc
 		if f.Needs != "" {
@@ -131,6 +131,25 @@ func (p program) explainMutant(b *strings.Builder, s *scenarios.System, m *scena
 }
 
 // explainSystem writes a system's documentation, and then its parts.
+// worldRows lists the values that dense storms draw, and the conditions of the promises.
+func worldRows(s *scenarios.System) (rows [][]string) {
+	add := func(name string, values any) {
+		if list := strings.Fields(strings.Trim(fmt.Sprint(values), "[]")); len(list) > 0 {
+			rows = append(rows, []string{name, strings.Join(slices.Compact(list), ", ")})
+		}
+	}
+	add("nodes", s.Worlds.Nodes)
+	add("latency", s.Worlds.Latencies)
+	add("kind", s.Worlds.Workloads)
+	for _, k := range s.Knobs {
+		add(k.Name, k.Draw)
+	}
+	for _, p := range s.Worlds.Promises {
+		rows = append(rows, []string{p.Check, "holds only if " + p.If})
+	}
+	return rows
+}
+
 func explainSystem(b *strings.Builder, s *scenarios.System) {
 	doc := strings.TrimPrefix(strings.TrimSpace(s.Doc), "Package ")
 	for line := range strings.Lines(doc) {
@@ -168,6 +187,7 @@ func explainSystem(b *strings.Builder, s *scenarios.System) {
 		}
 	}
 	section("CHECKS", checks)
+	section("WORLDS OF DENSE STORMS", worldRows(s))
 	section("KNOBS (with their defaults)", knobs)
 	section("MUTANTS (injected bugs that a check must catch)", mutants)
 	section("ROLES (names for servers in faults)", roles)
