@@ -29,7 +29,7 @@ func (c *copies) follow(m Put) (stop func()) {
 	return func() { delete(c.holders, id) }
 }
 
-// acknowledges is called when a server has stored a write, as a replica or in place of one.
+// acknowledges is called when a server has a write on its disk, as a replica or in place of one.
 func (c *copies) acknowledges(server string, m Write) {
 	for _, v := range m.Cell {
 		id := idOf(m.Key, v)
@@ -43,7 +43,7 @@ func (c *copies) acknowledges(server string, m Write) {
 func (c *copies) demand(p *sim.Proc, key string, v Version, w int) {
 	p.Chance("write-quorum")
 	if has := len(c.holders[idOf(key, v)]); has < w && c.verdict.Verdict == checker.OK {
-		c.verdict = scenarios.Violated("%s confirms %s=%v, but only %d of the required %d servers stored it",
+		c.verdict = scenarios.Violated("%s confirms %s=%v, but only %d of the required %d servers have it on disk",
 			p.Node().Name(), key, v.Value, has, w)
 		c.verdict.Event = p.World().Events()
 	}

@@ -12,7 +12,7 @@
 //	Q1  A read returns the last acknowledged write, or newer.    reads-last-write
 //	Q2  No acknowledged element of a set is lost.                acknowledged-writes
 //	Q3  At the end, all replicas of a key have the same data.    convergence
-//	Q4  W different servers store each acknowledged write.       write-quorum
+//	Q4  W different servers sync each acknowledged write.        write-quorum
 //
 // They depend on knobs:
 //

@@ -84,6 +84,7 @@ func (s *server) collect(p *sim.Proc) {
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
 		if v := s.cells[key].newest(); v.Value.IsNil() && p.Now().UnixNano()-v.Time > int64(s.Grace/time.Nanosecond) {
 			delete(s.cells, key)
+			delete(s.durable, key)
 			s.journal.Append(change{Key: key})
 		}
 	}

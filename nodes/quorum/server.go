@@ -13,13 +13,13 @@ import (
 // server is a replica for a part of the keys, and a coordinator for all of them.
 type server struct {
 	*cluster
-	name     string
-	cells    map[string]Cell
-	hints    map[string]map[string]hint // by replica and key
-	journal  *kit.Journal[change]
-	unsynced map[string]int           // by key: number of writes that wait for the disk
-	down     map[string]time.Duration // until when a replica that did not answer is not asked
-	random   *sim.Rand                // for delays
+	name    string
+	cells   map[string]Cell
+	hints   map[string]map[string]hint // by replica and key
+	journal *kit.Journal[change]
+	durable map[string]Cell          // the cells on the disk
+	down    map[string]time.Duration // until when a replica that did not answer is not asked
+	random  *sim.Rand                // for delays
 }
 
 // hint is a write that a replica has missed.
@@ -38,8 +38,9 @@ type change struct {
 func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		s := &server{cluster: c, name: name, cells: map[string]Cell{}, hints: map[string]map[string]hint{}, down: map[string]time.Duration{}}
-		c.servers[name], s.random, s.unsynced = s, p.Rand("delays"), map[string]int{}
+		c.servers[name], s.random = s, p.Rand("delays")
 		s.journal = kit.OpenJournal(p, "journal", func(r change) { s.replay(p, r) })
+		s.durable = maps.Clone(s.cells)
 		p.Show(func() []sim.Field { return kit.Fields("keys", len(s.cells), "hints", s.hinted()) })
 		p.Serve(s.serve)
 		if c.Handoff > 0 {
@@ -74,8 +75,8 @@ func (s *server) write(p *sim.Proc, m Write) {
 	if m.For == "" {
 		merged := merge(s.Merge, s.cells[m.Key], m.Cell)
 		if merged.sum() == s.cells[m.Key].sum() {
-			if s.unsynced[m.Key] > 0 && !s.AcknowledgesFromMemory {
-				s.journal.Sync(p)
+			if !s.AcknowledgesFromMemory && !s.onDisk(m) {
+				s.sync(p, m.Key)
 			}
 			return
 		}
@@ -85,9 +86,20 @@ func (s *server) write(p *sim.Proc, m Write) {
 	r := change(m)
 	s.replay(p, r)
 	s.journal.Append(r)
-	s.unsynced[m.Key]++
+	s.sync(p, m.Key)
+}
+
+// sync blocks until the journal is durable, and with it the present cell of a key.
+func (s *server) sync(p *sim.Proc, key string) {
+	cell := s.cells[key]
 	s.journal.Sync(p)
-	s.unsynced[m.Key]--
+	s.durable[key] = merge(s.Merge, s.durable[key], cell)
+}
+
+// onDisk reports whether the disk has a write that is in memory, or a version that replaces it.
+func (s *server) onDisk(m Write) bool {
+	cell := s.durable[m.Key]
+	return s.journal.Synced() || merge(s.Merge, cell, m.Cell).sum() == cell.sum()
 }
 
 func (s *server) serve(p *sim.Proc, request sim.Message) (any, error) {
@@ -112,7 +124,9 @@ func (s *server) handle(p *sim.Proc, body any) (any, error) {
 	case Write:
 		s.delay(p, true)
 		s.write(p, m)
-		s.acknowledges(s.name, m)
+		if m.For != "" || s.onDisk(m) {
+			s.acknowledges(s.name, m)
+		}
 		s.delay(p, false)
 		return true, nil
 	case Compare:

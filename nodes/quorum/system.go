@@ -37,7 +37,7 @@ var System = &scenarios.System{
 			Lost:    func(r *scenarios.Run) (int, bool) { lost, added := lostElements(r); return len(lost), added > 0 }},
 		{Name: "convergence", Claim: "at the end, all replicas of a key have the same data", Judge: converged, AtEnd: true,
 			Chance: "written key with several replicas", Count: replicatedKeys},
-		{Name: "write-quorum", Claim: "W different servers have stored each acknowledged write",
+		{Name: "write-quorum", Claim: "W different servers have each acknowledged write on disk",
 			Chance: "acknowledged write",
 			Judge:  func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).copies.verdict }},
 	},
