@@ -62,8 +62,9 @@ func TestCheckInputNote(t *testing.T) {
 		for i := range operations {
 			fmt.Fprintf(&in, line, i, 2*i, 2*i+1)
 		}
+		fmt.Fprintf(&in, `{"client":1,"op":"read","output":%d,"call":9000,"return":9001,"outcome":"ok"}`+"\n", operations-1)
 		c := installed.checkCommand()
-		c.SetArgs([]string{"-", "--check", "monotonic-reads"})
+		c.SetArgs([]string{"-", "--check", "read-your-writes"})
 		c.SetIn(&in)
 		c.SetOut(&out)
 		c.SetErr(&notes)

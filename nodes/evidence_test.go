@@ -18,7 +18,7 @@ var ownWork = map[string]string{
 	"app":      "one-primary-per-epoch same-history same-state", // each leader begins with an empty entry
 	"replica":  "one-primary-per-epoch same-history same-state",
 	"raft":     "one-leader-per-term log-matching state-machine-safety",
-	"zab":      "one-leader-per-epoch total-order same-state",
+	"zab":      "one-leader-per-epoch total-order leader-completeness same-state",
 	"paxos":    "one-value-per-slot one-leader-per-ballot", // reads take slots too
 	"echo":     "says-back",                                // reads get replies too
 	"chain":    "agreement",                                // miners find empty blocks

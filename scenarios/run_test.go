@@ -291,7 +291,7 @@ func TestReportHash(t *testing.T) {
 	if again := execute(t, s, Options{Seed: 1}); again.Hash != r.Hash {
 		t.Errorf("equal runs have the hashes %s and %s", r.Hash, again.Hash)
 	}
-	r.Checks[0].Verdict = checker.Violated
+	r.results[0].Verdict = checker.Violated
 	if r.hash(0, r.history.Ops) == r.Hash {
 		t.Error("a verdict does not change the hash")
 	}
