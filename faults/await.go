@@ -117,7 +117,15 @@ func (w *watcher) notify(o occurrence) {
 // await calls a function at the first such moment from a time on. The function may only schedule events.
 func (r *faultRun) await(m moment, from time.Duration, s *scope, then func()) {
 	w := r.plan.watch()
-	w.waiters = append(w.waiters, &waiter{moment: m, run: r, scope: s, from: from, then: then})
+	x := &waiter{moment: m, run: r, scope: s, from: from, then: then}
+	for _, n := range r.plan.world.Nodes() { // in "crash n1 for 1s then after n1 boots", the boot has just happened
+		if boot := n.Usage(sim.Boot); boot.Count > 1 && boot.Last == from && x.isReached(occurrence{node: n.Name(), verb: boots}) {
+			r.previous = on(word(n.Name()))
+			then()
+			return
+		}
+	}
+	w.waiters = append(w.waiters, x)
 }
 
 // isReached counts an occurrence, and reports whether the wait is over.

@@ -70,6 +70,7 @@ func TestFaultStrikesAtItsMoment(t *testing.T) {
 		{"after n1 reaches counted: restart n1", "open write sync rename send handle " + all},
 		{"at 500ms: crash n1 for 1ms then after n1 syncs * crash n1", all + " open write"},
 		{"at 500ms: after n1 boots crash n1 and restart n1", all},
+		{"at 500ms: crash n1 for 1ms then after n1 boots pause there", all},
 		{"at 0s until n1 syncs: cut n1 -> n2", all},
 	} {
 		if got, plan := stepsUnder(t, c.line); got != c.want || plan.Missed() != nil {
