@@ -61,10 +61,10 @@ func TestStories(t *testing.T) {
 `},
 		{"quorum/two-replicas", "counts-hints", 1, `
      4.00s  The network splits into n1 n3 | n2 n4 n5.
-     4.13s  n4 receives k4=80002 from c3.
-     4.17s  n1 confirms k4=82003 with 0 of the 3 replicas of k4, expected at least 2: n2 and n5 and n4 lack it.
-     4.17s  c4 writes k4=82003, and n1 confirms it before any other server has it.
-     4.21s  c1 reads k4 through n2 and gets 80002, which comes from n4: a stale read.
+     4.12s  n5 receives k4=80002 from n4.
+     4.16s  n1 confirms k4=82003 with 0 of the 3 replicas of k4, expected at least 2: n2 and n5 and n4 lack it.
+     4.16s  c4 writes k4=82003, and n1 confirms it before any other server has it.
+     4.19s  c1 reads k4 through n2 and gets 80002, which comes from n5: a stale read.
 `},
 		{"replica/restarts", "replays-entries", 1, `
      0.78s  c2 writes k0=8001.
@@ -75,7 +75,9 @@ func TestStories(t *testing.T) {
 `},
 		{"zab/paused-holder", "", 1, `
     12.00s  c1, c2 and c3 are paused.
-    15.00s  The holder with token 146 changes what locks/k1/ protects, after the holder with token 166.
+    14.96s  resource accepts a change by c5 with token 161.
+    15.00s  c1 receives Beat from n5.
+    15.00s  c1 changes what locks/k0/ protects with token 134, after c5 did with token 161 at 14.96s.
 `},
 	} {
 		s, o, report := execute(t, c.name, c.mutant, c.seed)
