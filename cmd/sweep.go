@@ -35,7 +35,8 @@ func (p program) sweepCommand() *cobra.Command {
 		Short: "run a scenario with many seeds",
 		Long: `Run a scenario with many seeds, on all cores, and list the seeds that did not end as expected,
 grouped by cause. Seeds whose checks had no chance to fail are listed apart. They fail the sweep if they
-are the majority.
+are the majority. It also lists rules that were breached without a failure, and assertions that no seed
+reached. With --strict, such an assertion fails the sweep.
 Ctrl-C stops early and prints the results so far; --resume continues, even after a crash or a power
 loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 		Example: p.examples(
@@ -81,7 +82,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if err != nil || !strict {
 				return err
 			}
-			if idle := sum.Strict(); idle != nil {
+			if idle := strictSweep(sum); idle != nil {
 				return ended(c, sim.Violated.ExitCode(), idle)
 			}
 			return nil
@@ -235,6 +236,7 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 		}
 	}
 	writeNotTested(out, s)
+	writeReached(out, s)
 	if s.Failed > 0 {
 		fmt.Fprintf(out, "\nfailures (expected: %s)\n", s.Expected)
 	}

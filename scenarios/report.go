@@ -10,6 +10,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/assertion"
 	"github.com/orrery-sim/orrery/internal/crash"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -65,6 +66,9 @@ type Report struct {
 
 	// NotTested means that the outcome is unknown only because the checks had no chance to fail.
 	NotTested bool `json:"not_tested,omitempty"`
+
+	// Assertions says how often the run reached each [sim.Assertion].
+	Assertions map[string]int `json:"assertions,omitempty"`
 
 	results   []Result // of all checks, also of those that do not apply
 	doubt     string   // why a run that is ok does not count for a proof
@@ -257,6 +261,7 @@ func (r *Run) count(rep *Report) {
 	for _, n := range w.Nodes() {
 		rep.Syncs += n.Usage(sim.DiskSync).Count
 	}
+	rep.Assertions = assertion.Add(nil, w.Chances())
 	r.earn(rep)
 	if r.ledger == nil {
 		return

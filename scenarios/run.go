@@ -403,7 +403,7 @@ func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 	if judged { // a process that hangs may still count
 		chances = r.World.Chances()
 	}
-	for _, name := range r.Scenario.Checks {
+	for _, name := range r.Scenario.checksAfter(out) {
 		c := r.Scenario.System.check(name)
 		res := Result{Verdict: checker.OK}
 		switch failed, isCheck := failedCheck(out); {

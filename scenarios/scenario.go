@@ -261,7 +261,7 @@ func (s *System) check(name string) *Check {
 			}
 		}
 	}
-	return nil
+	return assertionCheck(name)
 }
 
 func (s *System) mutantNames() []string {

@@ -68,6 +68,9 @@ type Seed struct {
 	Untested       []string   `json:"untested,omitempty"`
 	UntestedChecks []string   `json:"untested_checks,omitempty"`
 	Covers         []Coverage `json:"covers,omitempty"` // in a proof
+
+	Assertions map[string]int `json:"assertions,omitempty"` // as in the report
+	Breached   []BreachedRule `json:"breached,omitempty"`   // if no check failed
 }
 
 // Nondeterministic is the outcome of a seed that did not repeat exactly.
@@ -96,6 +99,9 @@ type Summary struct {
 	NotTested      []Seed         `json:"not_tested,omitempty"`      // the lowest of the others
 	UntestedChecks map[string]int `json:"untested_checks,omitempty"` // number of tested seeds that gave a check no chance
 	Covers         []Coverage     `json:"covers,omitempty"`          // in a proof
+
+	Assertions map[string]int `json:"assertions,omitempty"` // how often all seeds reached each; 0 is never
+	Breached   []BreachedRule `json:"breached,omitempty"`   // in runs in which no check failed
 
 	Actions    int    `json:"fault_actions,omitempty"`
 	Idle       int    `json:"idle_actions,omitempty"` // those without any effect
@@ -308,6 +314,7 @@ func (s Sweep) once(seed uint64, stop func() bool) (Seed, *Report) {
 	if r.Failed {
 		r.Reason, r.Command, r.Kind = report.Reason, report.Command, report.kind()
 	}
+	r.Assertions, r.Breached = report.Assertions, report.harmlessBreaches()
 	s.weigh(&r, report)
 	if seed%twiceEvery == 0 && report.Hash != "" {
 		r.Twice, r.Whole = true, report.whole()
@@ -386,6 +393,7 @@ func (r *Report) whole() string { return fmt.Sprintf("%016x", sim.Digest(r.text(
 func (s *Summary) add(r Seed) {
 	s.Done++
 	s.addTested(r)
+	s.addReached(r)
 	s.Events += r.Events
 	s.Outcomes[r.Outcome]++
 	s.Actions += r.Actions

@@ -19,5 +19,5 @@ func (p *Proc) Chance(check string) {
 	}
 }
 
-// Chances returns the counts of [World.Chance], by check.
+// Chances returns the counts of [World.Chance], by check, and those of each [Assertion].
 func (w *World) Chances() map[string]int { return maps.Clone(w.chances) }

@@ -15,7 +15,7 @@ var importRules = []rule{
 }
 
 // core are the packages that all layers above the scenarios may import.
-const core = "sim sim/record checker/... faults/... scenarios/... internal/former internal/locate internal/suggest " +
+const core = "sim sim/record checker/... faults/... scenarios/... internal/assertion internal/former internal/locate internal/suggest " +
 	"internal/budget internal/crash internal/format internal/identity"
 
 // usersText are the packages that read and print users' text. Every package except the kernel may import them.
@@ -27,7 +27,7 @@ const usersText = "internal/textfile/... internal/escape"
 var layers = []struct{ pkg, may, why string }{
 	{"sim", "", "the kernel must be usable without the rest of the project"},
 	{"sim/record", "sim checker", "it needs only events and operations, so it works with any system"},
-	{"sim/simtest", "internal/crashpoints/points sim sim/record faults/... checker/...", "tests with simtest need neither systems nor scenarios"},
+	{"sim/simtest", "internal/assertion internal/crashpoints/points sim sim/record faults/... checker/...", "tests with simtest need neither systems nor scenarios"},
 	{"checker/...", "checker/...", "the checker also checks histories of real systems, so it must not depend on the simulator"},
 	{"faults/...", "sim faults/... internal/suggest", "faults must not depend on workloads or checks"},
 	{"scenarios/...", core, "scenarios work with any system, so they must not depend on a particular one"},

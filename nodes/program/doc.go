@@ -24,6 +24,9 @@
 // A dense storm draws from lists such as replicas: [3, 5] and env: {BATCH: [1, 100]}. Other runs use the first
 // value. Each line that the program prints is a moment for faults: "after n1 logs compacting: crash n1".
 //
+// Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
+// "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
+//
 // The command orrery new --program ./cmd/server drafts such a file.
 //
 // # Maelstrom

@@ -30,7 +30,7 @@ func (r *parser) fail(n *yaml.Node, format string, args ...any) {
 
 const mostReplicas = 100
 
-var fieldNames = []string{"program", "replicas", "args", "env", "restart", "ready", "http", "maelstrom"}
+var fieldNames = []string{"program", "replicas", "args", "env", "restart", "ready", "http", "maelstrom", "prints"}
 
 // read reads all fields, and builds the program if they are correct.
 func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
@@ -57,6 +57,8 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 			r.ready = r.request(n, r.text(n, "ready", "a request such as GET :8080/health"))
 		case "http":
 			r.readHTTP(n, s)
+		case "prints":
+			r.readPrints(n)
 		case "maelstrom":
 			r.readMaelstrom(n, s)
 		}

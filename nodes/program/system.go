@@ -59,6 +59,7 @@ type deployment struct {
 	ready   *request
 	http    map[string]*request // by operation
 	refused []int               // statuses that mean: certainly not done
+	prints  []printed
 
 	maelstrom *maelstrom.Workload // instead of ready, http and refused; or nil
 }
@@ -92,6 +93,9 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 func (d *deployment) place(c *scenarios.Cluster) {
 	all := &state{guests: map[string]wasm.Process{}}
 	c.SetState(all)
+	for _, p := range d.prints {
+		p.watch(c.World())
+	}
 	var network *maelstrom.Network
 	if d.maelstrom != nil {
 		network = d.maelstrom.Start(c)

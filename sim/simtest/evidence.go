@@ -9,11 +9,13 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/assertion"
 	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-var strict = flag.Bool("sim.strict", false, "also fail if a log has only reads or only writes, or if most storms have no effect")
+var strict = flag.Bool("sim.strict", false,
+	"also fail if a log has only reads or only writes, if most storms have no effect, or if no seed reaches an assertion")
 
 // evidence is what the checks of some seeds have tested.
 type evidence struct {
@@ -24,6 +26,8 @@ type evidence struct {
 
 	hit    faults.Hit // by the storms, without the lists of actions
 	missed uint64     // number of seeds whose storms had no effect
+
+	assertions map[string]int // how often each was reached
 
 	waited  uint64 // number of seeds in which a moment never came
 	waiting *T     // the lowest of them
@@ -39,8 +43,11 @@ func (t *T) weigh() {
 				t.hit.Add(h)
 			}
 		}
+		t.assertions = assertion.Add(t.assertions, w.Chances())
 		for check, n := range w.Chances() { // order-free: sums
-			t.chances[check] += n
+			if n > 0 && !assertion.IsSometimes(check) {
+				t.chances[check] += n
+			}
 		}
 	}
 	for _, l := range t.logs {
@@ -102,6 +109,7 @@ func (e *evidence) add(t *T) {
 	for check, n := range t.chances { // order-free: sums
 		e.chances[check] += n
 	}
+	e.assertions = assertion.Add(e.assertions, t.assertions)
 	e.hit.Add(faults.Hit{Actions: t.hit.Actions, Met: t.hit.Met})
 	if t.hit.Actions+len(t.hit.Skipped) > 0 && t.hit.Actions == len(t.hit.Idle) {
 		e.missed++
@@ -129,6 +137,10 @@ func (e *evidence) verdict(seeds uint64) (text string, fails bool) {
 	for _, check := range slices.Sorted(maps.Keys(e.chances)) {
 		lines = append(lines, fmt.Sprintf("%s: %s to fail", check, record.Count(e.chances[check], "chance")))
 	}
+	unreached := assertion.Unreached(e.assertions)
+	for _, name := range unreached {
+		lines = append(lines, "never reached: "+name)
+	}
 	if e.hit.Actions > 0 {
 		lines = append(lines, "faults: "+e.hit.String())
 	}
@@ -144,5 +156,6 @@ func (e *evidence) verdict(seeds uint64) (text string, fails bool) {
 			"hint: let clients read what they have written, or count the chances of your own checks with World.Chance",
 			fmt.Sprintf("reproduce: %s -sim.seed=%d", t.test.command, t.seed))
 	}
-	return escape.Text(strings.Join(lines, "\n")), 2*max(e.vain, e.waited) > seeds || *strict && 2*e.missed > seeds
+	weak := 2*e.missed > seeds || len(unreached) > 0
+	return escape.Text(strings.Join(lines, "\n")), 2*max(e.vain, e.waited) > seeds || *strict && weak
 }

@@ -38,9 +38,10 @@ type T struct {
 	crashing   string              // the node of CrashPoints, or ""
 	points     []points.Point      // of that node
 
-	chances  map[string]int // of each check to fail
-	untested string         // why no check had one
-	missed   []string       // moments that never came
+	assertions map[string]int // how often each was reached
+	chances    map[string]int // of each check to fail
+	untested   string         // why no check had one
+	missed     []string       // moments that never came
 
 	failed, skipped bool
 	differs         bool                // from the first run of the seed

@@ -1,0 +1,54 @@
+package program
+
+import (
+	"regexp"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// printed is an assertion about the lines that a program prints.
+type printed struct {
+	text    string
+	pattern *regexp.Regexp
+	never   bool // otherwise, at least once in a sweep
+}
+
+func (r *parser) readPrints(n *yaml.Node) {
+	if n.Kind != yaml.MappingNode {
+		r.fail(n, "prints: expected a mapping, such as {never: [corrupt], sometimes: [compacting]}")
+		return
+	}
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		kind := n.Content[i].Value
+		if kind != "never" && kind != "sometimes" {
+			r.fail(n.Content[i], "prints: unknown field %q, expected never or sometimes", kind)
+			continue
+		}
+		for _, item := range alternatives(n.Content[i+1]) {
+			text := r.text(item, kind, "a part of a line, in quotes if it has a colon")
+			pattern, err := regexp.Compile(strings.ReplaceAll(regexp.QuoteMeta(text), `\*`, ".*"))
+			if err != nil {
+				r.fail(item, "%s: %v", kind, err)
+			}
+			r.prints = append(r.prints, printed{text, pattern, kind == "never"})
+		}
+	}
+}
+
+// watch declares the assertion, and checks it with each line of a server.
+func (p printed) watch(w *sim.World) {
+	var a *sim.Assertion
+	if p.never {
+		a = w.Always(`no line has "` + p.text + `"`)
+	} else {
+		a = w.Sometimes(`a line has "` + p.text + `"`)
+	}
+	w.OnMoment(func(n *sim.Node, verb, line string) {
+		if verb == "log" && !n.Client() {
+			a.Check(p.pattern.MatchString(line) != p.never, n.Name(), "printed:", line)
+		}
+	})
+}
