@@ -95,7 +95,10 @@ func (p *Proc) Send(to string, body any) {
 // other functions.
 func (w *World) post(src *Node, to address, flags uint8, arg uint64, body any) {
 	w.messages++
-	digest := w.digester.digest(body)
+	digest := uint64(0)
+	if body != nil {
+		digest = w.digester.digest(body)
+	}
 	sent := w.hashEvent(eventWord(KindSend, src.id, to.node), w.cause, uint64(to.port)^digest)
 	if len(w.observers) != 0 {
 		w.showSend(src, to, flags, arg, body)
@@ -103,7 +106,10 @@ func (w *World) post(src *Node, to address, flags uint8, arg uint64, body any) {
 	if w.mutation != nil {
 		body = &sealed{body, digest, src}
 	}
-	l := w.route(src, w.nodes[to.node])
+	l := &w.defaultLink
+	if len(w.links)|len(w.sites.names) != 0 || src.id == to.node || !l.plain {
+		l = w.route(src, w.nodes[to.node])
+	}
 	if !l.plain {
 		w.postLossy(l, src, to, flags, arg, body)
 		return

@@ -67,9 +67,13 @@ func (q *queue) pop(limit int64) (first key, ok bool) {
 
 // siftUp stores k in the gap at index i, or nearer to the root.
 func siftUp(h []key, i int, k key) {
-	for i > 0 && h[(i-1)>>1].borrow(k) == 0 {
+	for i > 0 {
 		parent := (i - 1) >> 1
-		h[i], i = h[parent], parent
+		if h[parent].borrow(k) != 0 {
+			break
+		}
+		h[i] = h[parent]
+		i = parent
 	}
 	h[i] = k
 }

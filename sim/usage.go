@@ -96,8 +96,8 @@ func (n *Node) hear(from int32, flags uint8) {
 	if from >= mostHeard {
 		return
 	}
-	if missing := int(from) + 1 - len(n.heard); missing > 0 {
-		n.heard = append(n.heard, make([]Usage, missing)...)
+	for int(from) >= len(n.heard) {
+		n.heard = append(n.heard, Usage{})
 	}
 	n.heard[from].add(now)
 }
