@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -64,6 +65,17 @@ func TestStoredLessonAndAnswers(t *testing.T) {
 		"Ada      1 of 2           -           1 of 2",
 		"Ben      -                2 of 2      2 of 2",
 		"1 said: About 8 ms")
+}
+
+func TestStoredJournal(t *testing.T) {
+	journal, err := sweep.ReadJournal(stored + "35ea562/journal.jsonl")
+	must(t, err)
+	if len(journal.Seeds) != 20 {
+		t.Fatalf("%d seeds, expected 20", len(journal.Seeds))
+	}
+	if first := journal.Seeds[0]; first.Seed != 1 || first.Outcome != "ok" || first.Events != 6162 {
+		t.Errorf("the first seed is %+v", first)
+	}
 }
 
 func TestStoredIncidents(t *testing.T) {
