@@ -86,3 +86,21 @@ func TestCandidates(t *testing.T) {
 		}
 	}
 }
+
+func TestPackageAndFolder(t *testing.T) {
+	tree(t, map[string]string{"go.mod": "", "other/go.mod": ""})
+	for _, c := range []struct {
+		pkg, dir         string
+		hidden, inModule bool
+	}{
+		{"lock", ".", false, true},
+		{"internal/lock", ".", false, true},
+		{"internal/lock", "tests", false, true},
+		{"shop/internal/lock", ".", true, true},
+		{"lock", "other/tests", false, false},
+	} {
+		if p := (Package{Dir: c.pkg}); p.HiddenFrom(c.dir) != c.hidden || p.InModuleOf(c.dir) != c.inModule {
+			t.Errorf("%+v: hidden %v, in the module %v", c, p.HiddenFrom(c.dir), p.InModuleOf(c.dir))
+		}
+	}
+}

@@ -28,12 +28,26 @@ type Package struct {
 	GoFiles    []string
 }
 
-// Importable reports whether code in a folder can use the declaration.
-func (d Declaration) Importable(from string) bool {
-	if d.Name == "main" || !token.IsExported(d.Expression) {
-		return false
+// Exported reports whether another package can name the declaration.
+func (d Declaration) Exported() bool { return d.Name != "main" && token.IsExported(d.Expression) }
+
+// HiddenFrom reports whether the package is internal to a tree that a folder is not in.
+func (p Package) HiddenFrom(dir string) bool {
+	way := path.Clean(Relative(dir, p.Dir))
+	return strings.Contains(strings.ReplaceAll(way, "../", "")+"/", "/internal/")
+}
+
+// InModuleOf reports whether the package and a folder are in the same module.
+func (p Package) InModuleOf(dir string) bool { return same(goModOf(p.Dir), goModOf(dir)) }
+
+// goModOf returns the file go.mod that a folder belongs to, or "".
+func goModOf(dir string) string {
+	for dir = absolute(dir); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if file := filepath.Join(dir, "go.mod"); exists(file) {
+			return file
+		}
 	}
-	return !strings.Contains(Relative(from, d.Dir)+"/", "/internal/")
+	return ""
 }
 
 // BuiltIn reports whether a system is one of Orrery's, given its name and one of its functions.

@@ -17,7 +17,7 @@ type source struct {
 }
 
 // sourceOf returns the source for a test of a system. The test goes into the folder dir. If it could not import
-// the system from there, it goes into the system's own package.
+// the system from there, it goes into the system's own package, but never into another module.
 func sourceOf(system *scenarios.System, dir string) (source, error) {
 	pack, err := packageName(dir)
 	if err != nil {
@@ -34,13 +34,13 @@ func sourceOf(system *scenarios.System, dir string) (source, error) {
 	declared, ok := locate.System(system.Name, system.Place, dir)
 	switch {
 	case !ok:
-	case declared.Importable(dir):
+	case declared.InModuleOf(dir) && (!declared.Exported() || declared.HiddenFrom(dir)):
+		from.Dir, from.Package = path.Clean(locate.Relative(".", declared.Dir)), declared.Name
+		from.Catalog = "scenarios.Catalog{" + declared.Expression + "}"
+	case declared.Exported():
 		// The name of the user's package could be that of another import.
 		from.Import = "system " + strconv.Quote(declared.ImportPath)
 		from.Catalog = "scenarios.Catalog{system." + declared.Expression + "}"
-	default:
-		from.Dir, from.Package = path.Clean(locate.Relative(".", declared.Dir)), declared.Name
-		from.Catalog = "scenarios.Catalog{" + declared.Expression + "}"
 	}
 	return from, nil
 }
