@@ -61,6 +61,7 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 	for _, n := range p.world.Nodes() {
 		d.known[n.Name()] = true
 	}
+	d.addRoleNodes()
 	d.drawCharacter()
 	d.interruptLater()
 	if len(d.interruptions) == 0 || d.rand.Bool(0.5) {
@@ -75,6 +76,21 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 // Drawn returns the faults that dense storms have drawn so far. In place of the storms, they give the same run.
 func (p *Plan) Drawn() Schedule {
 	return slices.SortedStableFunc(slices.Values(p.drawn), func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
+}
+
+// addRoleNodes treats the nodes of the listed roles as servers, such as the database behind a cache. That needs a
+// budget without a limit on servers that are down: a minority of more nodes could be a majority of the servers.
+func (d *denseStorm) addRoleNodes() {
+	if d.Budget.Down != AllServers {
+		return
+	}
+	for _, role := range d.Roles {
+		for _, name := range d.cluster.Role(role) {
+			if !slices.Contains(d.servers, name) && !slices.Contains(d.clients, name) {
+				d.servers = append(slices.Clip(d.servers), name)
+			}
+		}
+	}
 }
 
 // drawCharacter draws what distinguishes the storms of different seeds.

@@ -103,3 +103,27 @@ func TestDenseStormStrikesBetweenTwoWrites(t *testing.T) {
 		t.Error("no fault followed the second write of an instant")
 	}
 }
+
+// withDatabase is a toy whose node n5 is no server, but has a role.
+type withDatabase struct{ *toy }
+
+func (c withDatabase) Servers() []string    { return c.servers[:4] }
+func (c withDatabase) Role(string) []string { return c.servers[4:] }
+
+func TestDenseStormHitsNodesOfRoles(t *testing.T) {
+	for _, down := range []faults.Share{faults.AllServers, 1} {
+		storm := faults.DefaultStorm
+		storm.Dense, storm.Roles, storm.Families, storm.Budget.Down = true, []string{"leader"}, []string{"crash"}, down
+		aimed := false
+		for seed := range uint64(20) {
+			c := withDatabase{newToy(t, seed, 5)}
+			c.plan = faults.NewPlan(c)
+			c.plan.AddStorm(&storm, denseLength)
+			c.w.Run(denseLength)
+			aimed = aimed || strings.Contains(c.plan.Drawn().String(), "after n5")
+		}
+		if want := down == faults.AllServers; aimed != want {
+			t.Errorf("down %v: a fault at a moment of n5 is %v, want %v", down, aimed, want)
+		}
+	}
+}

@@ -82,7 +82,7 @@ func losePower(d *denseStorm, o occurrence) (Step, usage) {
 	n := d.Budget.PowerLoss.Of(len(d.servers))
 	hit := append([]string{o.node}, d.shuffled(d.serversExcept(o.node))[:n-1]...)
 	target := named(hit)
-	if n == len(d.servers) {
+	if n == len(d.servers) && n == len(d.cluster.Servers()) { // the word leaves out the nodes of addRoleNodes
 		target = word(all)
 	}
 	return act("power-loss", on(target)), usage{out: serverSet{names: hit}, powerLoss: true}

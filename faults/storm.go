@@ -28,6 +28,7 @@ type Storm struct {
 
 	// Dense adds several interrupting faults a second, of 1 ms to MaxDuration, many of them right after a message or a
 	// disk operation. Only half of the seeds then have the faults above. See [Plan.AddStorm]; Draw ignores it.
+	// If the budget lets all servers be down, the nodes of the listed Roles count as servers too.
 	Dense bool
 
 	// Deprecated: Use MinFaults and MaxFaults. Values here override them.
