@@ -94,6 +94,7 @@ var checks = withSubjects([]scenarios.Check{
 		Name: fair, Claim: "with round-robin and random, equal replicas get equal shares of the requests until the first failure",
 		Watch: func(r *scenarios.Run) {
 			of(r.Cluster).watch.calm = func() bool { return len(r.Faults.Log()) == 0 }
+			of(r.Cluster).watch.latency = r.Scenario.Link.Latency.Mean()
 		},
 		Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).judgeShares() },
 	},
@@ -125,6 +126,7 @@ type watch struct {
 	enforced  []string
 	calm      func() bool     // there was no fault yet
 	paused    func() bool     // a machine was paused, and may send requests before it checks its replicas
+	latency   time.Duration   // the mean of a link
 	begun     map[uint64]bool // requests marked once, by their ID
 	retries   map[pair]int
 	requests  map[pair]int
@@ -156,7 +158,7 @@ func (w *watch) fail(p *sim.Proc, check, format string, args ...any) {
 
 // begins is called when a replica begins to carry out a request.
 func (w *watch) begins(p *sim.Proc, t *task) {
-	const grace = 25 * time.Millisecond // for the message to arrive
+	grace := max(25*time.Millisecond, 4*w.latency) // for the message to arrive
 	if len(w.cancelled) > 0 {
 		if at, ok := w.cancelled[Cancel{t.ID, t.Try}]; ok && p.World().Now()-at.At > grace && w.calm() {
 			w.fail(p, losersCancelled, "%s begins a try of %s that is not needed since %v", p.Node().Name(), t.request.name, at)

@@ -51,6 +51,7 @@ func (s *store) knobs() []scenarios.Knob {
 		replicas.Default, replicas.Min = strconv.Itoa(s.system.Nodes), strconv.Itoa(max(1, s.system.MinNodes))
 	}
 	for _, k := range s.system.Knobs {
+		k.Draw = nil                               // a storm tests the application as its file describes it
 		if s.is("queue") && k.Name == "delivery" { // exactly-once needs a database for the results
 			k.Default, k.Choices = "at-least-once", []string{"at-most-once", "at-least-once"}
 		}
