@@ -112,9 +112,10 @@ func (c *Client) fill(p *sim.Proc, node, key string, lease uint64, deadline time
 		renewal = p.After(c.CacheTimeout, func(p *sim.Proc) { p.Send(node, Renew{key, lease}) })
 	}
 	timeout := max(min(deadline-p.Elapsed(), c.StoreTimeout), 1)
-	row, err := c.fills.read(p, key, lease, timeout, func(p *sim.Proc, row Row, ok bool) {
+	row, err := c.fills.read(p, key, lease, timeout, func(p *sim.Proc, r *fill) {
+		ok := r.mayBeCached()
 		if renewal.Stop(); ok || lease != 0 {
-			ask[Done](p, c, node, Set{key, row, !ok, lease}, c.CacheTimeout, kit.Forever) // if it fails, the key is read again
+			ask[Done](p, c, node, Set{key, r.row, !ok, lease}, c.CacheTimeout, kit.Forever) // if it fails, the key is read again
 		}
 	})
 	if err != nil && c.OnError == "delete" {

@@ -50,6 +50,8 @@
 //	     just an earlier one of the same key.
 //	L10  When a client ejects a cache node, the node's keys move to other nodes.
 //	L11  The database syncs a write to disk before it acknowledges the write.
+//	L12  A shared read ends after flight-time. Otherwise a read that the database has lost
+//	     blocks its key for good.
 //
 // # Messages
 //

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -19,17 +20,22 @@ type fill struct {
 	row      Row
 	err      error
 	ended    sim.Cond
+	began    scenarios.Earlier
 }
 
-// read reads a row and then calls cache, which learns whether the row may be cached. With single-flight, a
+func (r *fill) mayBeCached() bool { return r.err == nil && !r.outdated }
+
+// read reads a row and then calls cache with the result. With single-flight, a
 // key is read once at a time, and all callers wait for that. A caller with a lease does not, because the
 // other read may have begun before the last write. Such a read continues after its callers have timed out.
 // Otherwise the next caller would send the same query again, and the queue of an overloaded database would
 // grow until nobody gets an answer in time.
-func (f *fills) read(p *sim.Proc, key string, lease uint64, timeout time.Duration, cache func(p *sim.Proc, row Row, ok bool)) (Row, error) {
+func (f *fills) read(p *sim.Proc, key string, lease uint64, timeout time.Duration, cache func(*sim.Proc, *fill)) (Row, error) {
 	shared, lasts := f.SingleFlight && lease == 0, timeout
-	if shared {
-		lasts = time.Hour // until the database answers or the connection breaks
+	if shared && f.WaitsForever {
+		lasts = time.Hour
+	} else if shared {
+		lasts = max(f.FlightTime, timeout) // a database that has lost power does not break the connection
 	} else if lease != 0 {
 		lasts = f.LeaseTime
 	}
@@ -38,7 +44,7 @@ func (f *fills) read(p *sim.Proc, key string, lease uint64, timeout time.Duratio
 		if shared && len(f.byKey[key]) > 0 {
 			r = f.byKey[key][0]
 		} else {
-			r = &fill{}
+			r = &fill{began: scenarios.Now(p, "")}
 			f.byKey[key] = append(f.byKey[key], r)
 			p.Go("fill "+key, func(p *sim.Proc) { f.run(p, key, r, lasts, cache) })
 		}
@@ -53,9 +59,9 @@ func (f *fills) read(p *sim.Proc, key string, lease uint64, timeout time.Duratio
 	return Row{}, sim.ErrTimeout
 }
 
-func (f *fills) run(p *sim.Proc, key string, r *fill, lasts time.Duration, cache func(p *sim.Proc, row Row, ok bool)) {
+func (f *fills) run(p *sim.Proc, key string, r *fill, lasts time.Duration, cache func(*sim.Proc, *fill)) {
 	r.row, r.err = f.store.Read(p, key, lasts)
-	cache(p, r.row, r.err == nil && !r.outdated)
+	cache(p, r)
 	r.done = true
 	f.byKey[key] = slices.DeleteFunc(f.byKey[key], func(other *fill) bool { return other == r })
 	if len(f.byKey[key]) == 0 {

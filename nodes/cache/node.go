@@ -186,11 +186,10 @@ func (n *node) load(p *sim.Proc, key string) (Found, error) {
 	if e := n.find(p, key); e != nil {
 		return Found{Row: e.row, Status: Hit}, nil
 	}
-	began := scenarios.Now(p, "")
-	row, err := n.fills.read(p, key, 0, n.StoreTimeout, func(p *sim.Proc, row Row, ok bool) {
-		if ok {
-			n.rules.fills(p, key, began)
-			n.cache(p, key, row)
+	row, err := n.fills.read(p, key, 0, n.StoreTimeout, func(p *sim.Proc, r *fill) {
+		if r.mayBeCached() {
+			n.rules.fills(p, key, r.began)
+			n.cache(p, key, r.row)
 		}
 	})
 	if err != nil {
