@@ -17,7 +17,7 @@ func TestCauses(t *testing.T) {
 		from, to           uint64
 	}{
 		{"echo/storm", "unsynced", "and n1 confirms it before it is on disk.", 1, 8},
-		{"replica/storm", "promotes-least", " promotes n2 with a log up to entry 44, although that of n5 goes up to entry 142.", 6, 10},
+		{"testdata/replica-sparse.yaml", "promotes-least", " promotes n2 with a log up to entry 44, although that of n5 goes up to entry 142.", 6, 10},
 	} {
 		s, err := nodes.All.Load(c.name)
 		if err != nil {
