@@ -82,8 +82,8 @@ type mutants struct {
 	TTLUnchecked       bool `breaks:"L4: entries never expire" scenario:"lost-invalidation" check:"bounded-staleness" seeds:"5"`
 	JitterForgotten    bool `breaks:"L5: TTLs have no jitter, so entries cached together expire together" scenario:"avalanche-jitter" check:"database-load" seeds:"3"`
 	NegativeStays      bool `breaks:"L6: a write does not delete a negative entry" scenario:"penetration-negative" check:"bounded-staleness" seeds:"5"`
-	SharesAcrossWrites bool `breaks:"L7: caches and shares a database read that a write has overtaken" scenario:"read-through" check:"bounded-staleness" seeds:"5"`
-	PutsOutOfOrder     bool `breaks:"L8: a write-through cache may apply the writes of a key in another order than the database" scenario:"write-through" check:"linearizable" seeds:"5"`
+	SharesAcrossWrites bool `breaks:"L7: caches and shares a database read that a write has overtaken" scenario:"read-through" check:"bounded-staleness" seeds:"5" storm:"storm-write-through"`
+	PutsOutOfOrder     bool `breaks:"L8: a write-through cache may apply the writes of a key in another order than the database" scenario:"write-through" check:"linearizable" seeds:"5" storm:"storm-write-through"`
 	DropsLaterWrite    bool `breaks:"L9: when the database has an earlier write of a key, the later one is dropped from the write-behind queue" scenario:"write-behind" check:"acknowledged-writes" seeds:"10"`
 	RingNotUpdated     bool `breaks:"L10: when a client ejects a cache node, the node's keys do not move to other nodes" scenario:"node-dies" check:"hit-rate" seeds:"3"`
 	Unsynced           bool `breaks:"L11: the database acknowledges a write before it is synced to disk" scenario:"database-crash" check:"acknowledged-writes" seeds:"10"`
