@@ -46,7 +46,7 @@ var workloads = []workload{
 	{
 		name: "W2", what: "1,000 actors; every 10 ms each sends a request to a random one, which replies; latency 1-5 ms",
 		per: period / (2 * actors), n: 2_000_000,
-		targets: map[string]float64{"synctest": 4},
+		targets: map[string]float64{"synctest": 3},
 	},
 	{
 		name: "W2-handler", what: "W2 with inline handlers or callbacks as receivers",
