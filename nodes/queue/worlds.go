@@ -12,12 +12,14 @@ var worlds = scenarios.Worlds{
 		{Check: "ordered", If: ifDurable, Holds: durable},
 		{Check: "processed", If: "delivery is not at-most-once", Holds: storesFirst},
 		{Check: "ordered", If: "delivery is not at-most-once", Holds: storesFirst},
-		{Check: "processed", If: "poison=0 or dead-letters=true", Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
-			return v.Int("poison") == 0 || v.Bool("dead-letters")
-		}},
-		{Check: "once", If: "idempotent=true, and delivery is not at-least-once", Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
-			return v.Bool("idempotent") && v.String("delivery") != "at-least-once"
-		}},
+		{Check: "processed", If: "poison=0 or dead-letters=true",
+			Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
+				return v.Int("poison") == 0 || v.Bool("dead-letters")
+			}},
+		{Check: "once", If: "idempotent=true, and delivery is not at-least-once",
+			Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
+				return v.Bool("idempotent") && v.String("delivery") != "at-least-once"
+			}},
 	},
 }
 

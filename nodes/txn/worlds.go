@@ -7,9 +7,10 @@ var worlds = scenarios.Worlds{
 	Nodes:     []int{3, 4, 5},
 	Workloads: []string{"transactions", "transactions", "transactions", "comments"},
 	Promises: []scenarios.Promise{
-		{Check: "isolated", If: "level=serializable, or commit-wait=true with clocks within max-offset", Holds: func(s *scenarios.Scenario, v scenarios.Values) bool {
-			return v.String("level") == "serializable" || v.Bool("commit-wait") && clocksAgree(s, v)
-		}},
+		{Check: "isolated", If: "level=serializable, or commit-wait=true with clocks within max-offset",
+			Holds: func(s *scenarios.Scenario, v scenarios.Values) bool {
+				return v.String("level") == "serializable" || v.Bool("commit-wait") && clocksAgree(s, v)
+			}},
 		{Check: "linearizable-keys", If: "no two clocks differ by more than max-offset", Holds: clocksAgree},
 	},
 }
