@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -76,7 +77,9 @@ func (o *outage) stopOf(op *checker.Operation) (s stop) {
 		}
 		if next != nil && next.Kind == record.SpanCall {
 			s = stop{next.Peer, strconv.Quote(next.Error), next.EndEvent}
-			if next.Error == "" || next.Error == "timeout" {
+			if strings.HasPrefix(next.Error, "unfinished") { // the call outlasts the trace
+				s = o.silent(next.Node, next.Peer, next.StartEvent, cmp.Or(op.ReturnEvent, next.StartEvent))
+			} else if next.Error == "" || next.Error == "timeout" {
 				s = o.silent(next.Node, next.Peer, next.StartEvent, next.EndEvent)
 			}
 			if s.why == cut && next.Node != root.Node {

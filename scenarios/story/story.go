@@ -33,7 +33,7 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 		o.Until = part.until
 	}
 	o.Observe = func(run *scenarios.Run) { tape.Watch(run.World) }
-	run, err := scenarios.NewRun(s, o)
+	run, err := scenarios.NewRun(withoutTiers(s), o)
 	if err != nil {
 		return nil, err
 	}
@@ -57,6 +57,13 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 		told = of(tape, report, harm, without)
 	}
 	return told, ctx.Err()
+}
+
+// withoutTiers returns a scenario with the same runs, which spends no time on the table of tiers.
+func withoutTiers(s *scenarios.Scenario) *scenarios.Scenario {
+	scenario, system := *s, *s.System
+	scenario.System, system.Tiers = &system, nil
+	return &scenario
 }
 
 // needed returns the part of a run that its story needs.

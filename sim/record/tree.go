@@ -46,6 +46,7 @@ type context struct{ root, span, parent, call uint32 }
 type Tree struct {
 	client func(node string) bool
 	past   []placed          // ring buffer by event number
+	first  uint64            // number of the first event that it has placed
 	most   int               // maximum length of past
 	open   map[uint64]caller // open spans of processes
 	calls  map[uint64]caller // calls in flight
@@ -93,7 +94,10 @@ func (t *Tree) Place(e *sim.Event) Context {
 	if e.Kind == sim.KindSpan {
 		t.open[e.Number] = caller{e.Node, in}
 	}
-	if e.Number > uint64(len(t.past)) && len(t.past) < t.most {
+	if t.first == 0 {
+		t.first = e.Number
+	}
+	if e.Number-t.first >= uint64(len(t.past)) && len(t.past) < t.most {
 		old := t.past
 		t.past = make([]placed, 2*len(old))
 		for _, p := range old {
