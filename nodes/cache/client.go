@@ -49,11 +49,14 @@ func (c *Client) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker
 	if op.Name == "read" {
 		row, err := c.Read(p, op.Key, timeout)
 		if err != nil {
+			p.SetErr(err)
 			return checker.Nil, checker.OutcomeFailed
 		}
 		return row.Value, checker.OutcomeOK
 	}
-	return checker.Nil, record.OutcomeOf(c.Write(p, op.Key, op.Input, timeout))
+	err := c.Write(p, op.Key, op.Input, timeout)
+	p.SetErr(err)
+	return checker.Nil, record.OutcomeOf(err)
 }
 
 // Read returns a row from the cache or the database. After an error, nothing is known about
