@@ -132,6 +132,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		left := deadline - p.Elapsed()
 		a, err := kit.Along[Result](p, s.Route, Run{op.Input, left * 9 / 10}, left)
 		if err == nil {
+			p.SetErr(reasons[a.Outcome])
 			return a.Steps, a.Outcome
 		}
 		if !sim.NothingDone(err) {
@@ -141,3 +142,6 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	}
 	return checker.Nil, checker.OutcomeFailed
 }
+
+// reasons says why a gateway answers with an outcome other than ok.
+var reasons = map[checker.Outcome]error{checker.OutcomeFailed: errTimeout, checker.OutcomeUnknown: errUnsure}
