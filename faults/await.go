@@ -154,12 +154,12 @@ func (x *waiter) concerns(node string) bool {
 	return err == nil && slices.Contains(names, node) // nobody may have the role now
 }
 
-// Missed returns a sentence for each moment that a fault has waited for in vain so far.
+// Missed returns a sentence for each moment that a fault has waited for in vain so far, and for each misspelt request.
 func (p *Plan) Missed() []string {
+	list := p.misspelt()
 	if p.watcher == nil {
-		return nil
+		return list
 	}
-	var list []string
 	for _, x := range p.watcher.waiters {
 		if x.from <= p.world.Now() {
 			list = append(list, fmt.Sprintf("the moment %q never came%s", x.moment, x.hint()))

@@ -24,6 +24,7 @@ type Plan struct {
 
 	tallies     []*tally // of all actions that began
 	conditional Schedule // the faults that wait for a role
+	spellings   []*spelling
 }
 
 // Effect is an action that is active.
@@ -118,6 +119,7 @@ func (p *Plan) Add(f Fault) error {
 // on other faults, nor on its duration.
 func (p *Plan) schedule(f Fault) {
 	f = f.current()
+	p.watchSpelling(f)
 	key := (Fault{When: When{At: f.At, After: f.After}, Step: f.Step}).String()
 	p.equal[key]++
 	if n := p.equal[key]; n > 1 {

@@ -51,13 +51,18 @@ func anyMatches(pattern string, requests []string) bool {
 
 // requestHint suggests a pattern that matches one of the requests.
 func requestHint(pattern string, requests []string) string {
+	return suggest.Hint(pattern, patternsOf(requests))
+}
+
+// patternsOf returns the usual ways to select the requests.
+func patternsOf(requests []string) []string {
 	patterns := slices.Clone(requests)
 	for _, name := range requests {
 		if service, short, ok := strings.Cut(name, "."); ok {
 			patterns = append(patterns, short, service+".*")
 		}
 	}
-	return suggest.Hint(pattern, patterns)
+	return patterns
 }
 
 // requestFilter selects the requests of one action, and remembers what passed it.

@@ -3,6 +3,7 @@ package suggest
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -32,6 +33,24 @@ func Nearest(name string, known []string) string {
 func Hint(name string, known []string) string {
 	if near := Nearest(name, known); near != "" {
 		return fmt.Sprintf(", did you mean %q?", near)
+	}
+	return ""
+}
+
+// Typo is like [Nearest] for a list that may lack right names, so it allows only a slip: another case, and one edit,
+// or two in a long name. In a short name, another letter makes another word, as in Get and Set.
+func Typo(name string, known []string) string {
+	const short, long = 4, 12
+	letters := func(s string) string { return string(slices.Sorted(slices.Values([]rune(s)))) }
+	for _, k := range known {
+		a, b := strings.ToLower(name), strings.ToLower(k)
+		switch d := distance(a, b); {
+		case d == 0:
+			return k
+		case withoutDigits(a) == withoutDigits(b), len(a) <= short && len(a) == len(b) && letters(a) != letters(b):
+		case d == 1, d == 2 && len(a) >= long:
+			return k
+		}
 	}
 	return ""
 }
