@@ -32,9 +32,11 @@ type Rules struct {
 	names  group                    // see [names]
 	labels map[string][]string      // of each metric; nil if a recording rule makes it
 	age    map[string]time.Duration // of the oldest data behind a metric that a recording rule makes
+
+	resource string // a file with a PrometheusRule, or ""
 }
 
-// Unknown is a rule that needs a metric or a label that Orrery does not have.
+// Unknown is a rule that needs a metric or a label that Orrery does not have, or a document that Prometheus ignores.
 type Unknown struct {
 	Place string `json:"place"` // file:line:column
 	Rule  string `json:"rule"`
@@ -115,20 +117,37 @@ func (r *Rules) read(path string) error {
 
 // parse leaves the rules to the parser of Prometheus, once the text has passed the checks for all YAML files.
 func (r *Rules) parse(path string, text []byte) error {
-	documents, err := yamlfile.Documents(path, text)
+	documents, err := yamlfile.Objects(path, text)
 	if err != nil {
 		return err
 	}
-	if len(documents) > 1 {
-		return fmt.Errorf("%s:%d: a second document, which Prometheus would ignore: join their groups", path, documents[1].Line)
-	}
 	from := &file{path, strings.Split(string(text), "\n")}
-	groups, errs := rulefmt.Parse(text, false, model.UTF8Validation)
-	if errs != nil {
-		return from.explain(errs)
+	for i, d := range documents {
+		switch kind := yamlfile.Field(d, "kind"); {
+		case kind != nil && kind.Value == "PrometheusRule":
+			err = r.parseResource(from, d)
+		case kind != nil: // another object of Kubernetes
+		case i > 0:
+			place := fmt.Sprintf("%s:%d:%d", path, d.Line, d.Column)
+			r.Unknown = append(r.Unknown, Unknown{place, "the document", "Prometheus reads only the first, so join their groups"})
+		default:
+			groups, errs := rulefmt.Parse(text, false, model.UTF8Validation)
+			if errs != nil {
+				return from.explain(errs)
+			}
+			err = r.addGroups(from, groups, d)
+		}
+		if err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+// addGroups adds parsed groups. Their tree has the places.
+func (r *Rules) addGroups(from *file, groups *rulefmt.RuleGroups, tree *yaml.Node) error {
 	var places struct{ Groups []rulefmt.RuleGroupNode }
-	if err := yaml.Unmarshal(text, &places); err != nil {
+	if err := tree.Decode(&places); err != nil {
 		return from.explain([]error{err})
 	}
 	for i, g := range groups.Groups {

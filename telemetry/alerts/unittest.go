@@ -54,6 +54,9 @@ type (
 // the alerts that must fire. The time of the test starts at begin, see [Rules.Evaluate]. The test names the
 // rule files relative to its own path. All groups are evaluated at the same interval, as promtool does.
 func (r *Rules) WriteTest(ctx context.Context, out io.Writer, path string, m *metrics.Meter, begin time.Duration) error {
+	if r.resource != "" {
+		return fmt.Errorf("promtool cannot read the PrometheusRule in %s: save its spec as a file, and pass that", r.resource)
+	}
 	e := r.newEvaluation(ctx, m, begin)
 	defer e.engine.Close()
 	test := unitTest{Every: model.Duration(e.every)}
