@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -70,12 +71,12 @@ type Writer struct {
 
 // NewText returns a writer for text, one line per record, see [slog.TextHandler].
 func NewText(out io.Writer, run telemetry.Run) *Writer {
-	return &Writer{handler: slog.NewTextHandler(out, options()), run: run}
+	return &Writer{handler: slog.NewTextHandler(escape.NewWriter(out), options()), run: run}
 }
 
 // NewJSON returns a writer for JSON, one object per line, see [slog.JSONHandler].
 func NewJSON(out io.Writer, run telemetry.Run) *Writer {
-	return &Writer{handler: slog.NewJSONHandler(out, options()), run: run}
+	return &Writer{handler: slog.NewJSONHandler(escape.NewWriter(out), options()), run: run}
 }
 
 // options makes the handlers write times with all digits.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/telemetry"
 )
 
@@ -26,7 +27,7 @@ type stream struct {
 
 // NewLoki returns a writer, which writes everything when it is closed.
 func NewLoki(out io.Writer, run telemetry.Run) *Loki {
-	return &Loki{out: out, run: run, streams: []*stream{}, index: map[[2]string]*stream{}}
+	return &Loki{out: escape.NewWriter(out), run: run, streams: []*stream{}, index: map[[2]string]*stream{}}
 }
 
 // Write adds a record.
