@@ -75,31 +75,41 @@ func isRead(op checker.Operation) bool {
 	return op.Op == "read" || op.Op == "get" || op.Op == "dequeue"
 }
 
-// unreadable returns a text if writes were acknowledged, but all reads since the faults were undone have failed.
+// unreadable returns a text if writes were acknowledged, but all reads since the faults were undone have failed:
+// those of all keys, or those of one key while the servers answered others.
 func (l *Log) unreadable() string {
 	const few = 4 // reads that can fail while the servers start
 	if len(l.t.worlds) != 1 || l.t.outage {
 		return ""
 	}
-	writes, failures := 0, 0
+	stored, read := map[string]bool{}, map[string]bool{}
+	failures, refused := 0, map[string]int{}
 	for _, op := range l.History().Ops {
 		switch ok := op.Outcome == checker.OutcomeOK; {
 		case !isRead(op):
 			if ok {
-				writes++
+				stored[op.Key] = !op.Input.IsNil()
 			}
 		case op.Call < int64(l.t.worlds[0].healed) || op.Return == checker.Never:
 		case ok:
-			return ""
-		default:
+			read[op.Key] = true
+		case len(read) == 0:
 			failures++
+		case stored[op.Key] && op.Op != "dequeue": // an empty queue may be an error
+			refused[op.Key]++
 		}
 	}
-	if writes == 0 || failures <= few {
-		return ""
+	const text = "acknowledged data could never be read again: the last %d reads%s failed\n" +
+		"hint: if the outage is intended, call AllowOutage"
+	if len(stored) > 0 && len(read) == 0 && failures > few {
+		return fmt.Sprintf(text, failures, "")
 	}
-	return fmt.Sprintf("acknowledged data could never be read again: the last %d reads failed\n"+
-		"hint: if the outage is intended, call AllowOutage", failures)
+	for _, key := range slices.Sorted(maps.Keys(refused)) {
+		if !read[key] && refused[key] > few {
+			return fmt.Sprintf(text, refused[key], " of "+key)
+		}
+	}
+	return ""
 }
 
 func (e *evidence) add(t *T) {

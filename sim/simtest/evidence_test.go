@@ -20,6 +20,7 @@ func TestStoreThatKeepsNothing(t *testing.T) {
 		{"writes fail", "write! read", true, "not tested: 1 of 1 seeds, such as seed 2: no write succeeded"},
 		{"reads come first", "read write", true, "no read after 1 write"},
 		{"reads fail", "write read! read! read! read! read!", true, "could never be read again"},
+		{"reads of one key fail", "own write read:2 read! read! read! read! read! read:2", true, "the last 5 reads of k failed"},
 		{"only writes", "write write", false, "not tested"},
 		{"a check of its own", "write! read own own", false, "own: 2 chances to fail"},
 	} {
@@ -28,11 +29,12 @@ func TestStoreThatKeepsNothing(t *testing.T) {
 			w.Client("alice", func(p *sim.Proc) {
 				for step := range strings.FieldsSeq(c.steps) {
 					op, fails := strings.CutSuffix(step, "!")
+					op, key, _ := strings.Cut(op, ":")
 					if op == "own" {
 						p.Chance(op)
 						continue
 					}
-					_, _ = log.Do(p, op, "k", map[string]any{"write": 1}[op], func() (any, error) { // the log has the result
+					_, _ = log.Do(p, op, "k"+key, map[string]any{"write": 1}[op], func() (any, error) { // the log has the result
 						if p.Sleep(time.Millisecond); fails {
 							return nil, errors.New("broken")
 						}
