@@ -31,6 +31,9 @@ func TestOnlyTestedRunsPass(t *testing.T) {
 		{prove, echo, 0, "faults    none"},
 		{prove, loses + "seed: 7\n", 1, "the saved seed 7 still fails"},
 		{prove + " --mutant none", loses + "seed: 7\n", 0, "seed 7: ok"},
+		{prove + " --below NaN%", onlyReads, failed, ""},
+		{"run --faults " + os.DevNull, echo, 0, "the file is empty"},
+		{prove + " --faults " + os.DevNull, echo, 2, "the file is empty"},
 		{"check", write, 2, "not tested"},
 		{"check", write + read, 0, "evidence: 1 read after 1 write"},
 	} {

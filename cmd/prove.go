@@ -96,7 +96,7 @@ The scenario can be a saved failure. Its seed runs first, and must not fail any 
 func percentage(flag, text string) (float64, error) {
 	v, err := strconv.ParseFloat(strings.TrimSuffix(text, "%"), 64)
 	const least = 0.0001 // a million runs
-	if err != nil || v < least || v > 100-least || !strings.HasSuffix(text, "%") {
+	if err != nil || math.IsNaN(v) || v < least || v > 100-least || !strings.HasSuffix(text, "%") {
 		return 0, fmt.Errorf("--%s %s: expected a percentage such as 5%%", flag, text)
 	}
 	return v / 100, nil

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,6 +33,7 @@ type settings struct {
 
 	maxWaiting  int
 	experiments time.Duration // the length of those in the file
+	noFaults    []string      // why the file adds none
 }
 
 // registerRun defines all of them, for a command that runs one seed.
@@ -93,6 +95,9 @@ func (s *settings) options() (scenarios.Options, error) {
 		o.Places = append(make([]string, len(o.Faults)), more.Places...)
 		o.Faults, o.Notes = append(o.Faults, more.Faults...), more.Notes
 		s.experiments = more.Duration
+		if len(more.Faults) == 0 {
+			o.Notes, s.noFaults = nil, more.Notes
+		}
 	}
 	return o, nil
 }
@@ -106,6 +111,11 @@ func (s *settings) load(name string) (*scenarios.Scenario, scenarios.Options, er
 	scenario, err := s.systems.Load(name)
 	if err == nil && o.For == 0 && s.experiments > scenario.Run {
 		o.For = s.experiments
+	}
+	if err == nil && len(s.noFaults) > 0 {
+		warned := *scenario
+		warned.Warnings = slices.Concat(scenario.Warnings, s.noFaults)
+		scenario = &warned
 	}
 	return scenario, o, err
 }
@@ -171,7 +181,8 @@ If the seed of a saved failure no longer fails, at least 300 other seeds are tri
 }
 
 func registerStrict(c *cobra.Command, strict *bool) {
-	c.Flags().BoolVar(strict, "strict", false, "fail if the file has warnings or a fault had no effect; of a storm's faults, 1 in 50 may have none, or half if it is dense")
+	c.Flags().BoolVar(strict, "strict", false, "fail if a file has warnings, or a fault was skipped or had no effect; "+
+		"a storm may skip half of its actions, and 1 in 50 of the others may have no effect, or half if it is dense")
 }
 
 // output says where the results of a run go.

@@ -74,7 +74,7 @@ func TestFaultsThatTestNothing(t *testing.T) {
 		{"at 1s for 1s: reply abort pgae web", `did you mean "page"?`, failed},
 		{"at 1s for 1s: crash spare", "nobody used spare-1, spare-2", 1},
 		{"at 1s for 1s: load 3x", "1 action hit", 0},
-		{"\n", "the file is empty", failed},
+		{"\n", "the file is empty", 1},
 	} {
 		saveText(t, "faults.txt", c.faults)
 		code, out, errs := orrery("run", "shop.yaml", "--faults", "faults.txt", "--strict")

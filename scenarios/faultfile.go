@@ -20,7 +20,7 @@ import (
 type FaultFile struct {
 	Faults faults.Schedule
 	Places []string // of the faults, for errors: file:line
-	Notes  []string // how Chaos Mesh documents were translated, and where the result differs
+	Notes  []string // that it is empty, or how Chaos Mesh documents were translated and where the result differs
 
 	// Duration is when the last experiment in Chaos Mesh documents ends, or first ends if it repeats.
 	Duration time.Duration
@@ -34,7 +34,8 @@ func ReadFaults(path string) (*FaultFile, error) {
 		return nil, err
 	}
 	if len(bytes.TrimSpace(text)) == 0 { // as a failed export leaves it
-		return nil, fmt.Errorf("%s:1:1: the file is empty, %s, or a comment if there is none", path, expectedFault)
+		note := fmt.Sprintf("%s:1:1: the file is empty, %s, or a comment if there is none", path, expectedFault)
+		return &FaultFile{Notes: []string{note}}, nil
 	}
 	if !chaosmesh.Is(text) {
 		return readLines(path, text)
