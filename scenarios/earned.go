@@ -30,7 +30,13 @@ func (r *Run) earn(rep *Report) {
 	if len(missed) > 0 && !r.cutShort() {
 		why, rep.NotTested = missed[0], true
 	}
-	if keys := r.unreadable(); len(keys) > 0 && slices.ContainsFunc(rep.Checks, judgesAnswers) {
+	var keys map[string]bool
+	if slices.ContainsFunc(rep.Checks, judgesAnswers) {
+		if keys = r.unreadable(); len(keys) == 0 {
+			keys = r.brokenKeys()
+		}
+	}
+	if len(keys) > 0 {
 		why = fmt.Sprintf("acknowledged data could never be read again: the last reads failed, and %s stayed unread",
 			record.Count(len(keys), "written key"))
 		// With time to recover, the system is to blame. Then even one such seed fails a sweep.
@@ -147,7 +153,11 @@ func onlyReads(op *checker.Operation) bool { return op.Op == "read" || op.Op == 
 
 // showsData reports whether the answer to an operation contains stored data.
 func showsData(op *checker.Operation) bool {
-	return onlyReads(op) || op.Op == "add-and-get" || op.Op == "txn"
+	if op.Op == "txn" {
+		read, _ := keysOf(op)
+		return len(read) > 0
+	}
+	return onlyReads(op) || op.Op == "add-and-get"
 }
 
 // unreadable returns the keys whose acknowledged writes nobody has read since the faults ended, if the
@@ -170,7 +180,7 @@ func (r *Run) unreadable() map[string]bool {
 		op := &ops[i]
 		switch late := time.Duration(op.Call) >= r.Scenario.Run; {
 		case failed(op):
-		case showsData(op) && late:
+		case late && showsData(op):
 			delete(unread, op.Key)
 		case !onlyReads(op) && (readsAtEnd || !late):
 			unread[op.Key] = true
@@ -181,10 +191,12 @@ func (r *Run) unreadable() map[string]bool {
 
 // hidesLoss reports whether servers crashed, but no read would have shown it if they had lost their data.
 func (r *Run) hidesLoss() bool {
-	if model := r.Workload.Model(); model == "" || model == "lock" || r.follower != nil && r.follower.readAcross {
+	ops, model := r.Workload.Ops(), r.Workload.Model()
+	stores := model != "" && model != "lock" || len(ops) > 0 && ops[0].Op == "txn"
+	if !stores || r.follower != nil && r.follower.readAcross {
 		return false
 	}
-	return len(r.crashes()) > 0 && !r.readAcrossCrash(r.Workload.Ops())
+	return len(r.crashes()) > 0 && !r.readAcrossCrash(ops)
 }
 
 // stopping are the faults that take the memory of a node.
@@ -208,7 +220,7 @@ func (r *Run) crashes() []time.Duration {
 }
 
 // readAcrossCrash reports whether a client read, after a crash, what had been acknowledged before it.
-// In a register, the next write hides a loss.
+// In a register, the next write hides a loss. In a queue, a backlog hides the loss of the latest elements.
 func (r *Run) readAcrossCrash(ops []checker.Operation) bool {
 	type write struct {
 		key   string
@@ -217,27 +229,38 @@ func (r *Run) readAcrossCrash(ops []checker.Operation) bool {
 	overwrites := strings.HasSuffix(r.Workload.Model(), "register")
 	crashes := r.crashes()
 	acknowledged := map[write]time.Duration{}
+	enqueued := map[checker.Value]int64{}
 	for i := range ops {
 		op := &ops[i]
+		if op.Op == "enqueue" {
+			enqueued[op.Input] = op.Call
+		}
 		if failed(op) || op.Output == checker.Bool(false) {
 			continue
 		}
-		seen, stored := write{key: op.Key}, write{key: op.Key}
-		if overwrites {
-			seen.value, stored.value = op.Output, op.Input
-		}
-		if op.Op == "cas" {
+		read, written := keysOf(op)
+		var seen, stored checker.Value
+		shown := op.Call // the answer shows the state up to this time
+		switch {
+		case op.Op == "cas":
 			if pair, _ := op.Input.Elems(); len(pair) == 2 {
-				seen.value, stored.value = pair[0], pair[1]
+				read, seen, stored = written, pair[0], pair[1]
 			}
+		case overwrites:
+			seen, stored = op.Output, op.Input
+		case op.Op == "dequeue" && !op.Output.IsNil():
+			shown = enqueued[op.Output]
 		}
-		if at, ok := acknowledged[seen]; ok && (showsData(op) || op.Op == "cas") {
-			if next, _ := slices.BinarySearch(crashes, at); next < len(crashes) && crashes[next] <= time.Duration(op.Call) {
+		for _, key := range read {
+			at, ok := acknowledged[write{key, seen}]
+			if next, _ := slices.BinarySearch(crashes, at); ok && next < len(crashes) && crashes[next] <= time.Duration(shown) {
 				return true
 			}
 		}
-		if !onlyReads(op) && (overwrites || acknowledged[stored] == 0) {
-			acknowledged[stored] = time.Duration(op.Return)
+		for _, key := range written {
+			if w := (write{key, stored}); overwrites || acknowledged[w] == 0 {
+				acknowledged[w] = time.Duration(op.Return)
+			}
 		}
 	}
 	return false

@@ -134,3 +134,63 @@ func TestOwnChecksCount(t *testing.T) {
 		t.Errorf("counting changes the hash from %s to %s", plain.Hash, r.Hash)
 	}
 }
+
+func TestLostValuesThatReadAsErrorsEarnNoProof(t *testing.T) {
+	for _, lost := range []bool{true, false} {
+		broken := map[*sim.World]bool{} // by a crash, if the value of k0 is from before it
+		system := forgetful(func(p *sim.Proc, op workload.Op, _ bool) bool {
+			switch w := p.World(); {
+			case op.Key != "k0":
+				return false
+			case !lost:
+				return restarted(p) && w.Now() < 1500*time.Millisecond
+			case op.Name == "write":
+				broken[w] = !restarted(p)
+			}
+			return restarted(p) && broken[p.World()]
+		})
+		s := crashOf(t, system, durable+"\nworkload: {keys: 3, reads: 0.8}")
+		err := summaryOf(t, scenarios.Sweep{Scenario: s, From: 1, To: 30, Workers: 1, Proof: true}).Strict()
+		if (err != nil) != lost || lost && !strings.Contains(err.Error(), `"not now" until a write replaced`) {
+			t.Errorf("lost is %v: %v", lost, err)
+		}
+	}
+}
+
+func TestSearchForSavedFailureNeedsEvidence(t *testing.T) {
+	for want, refuses := range map[string]excuse{
+		unreadable: withSeeds(staysDown, 9),
+		noWrite: func(p *sim.Proc, op workload.Op, known bool) bool {
+			return p.World().Seed() > 5 && refusesWrites(p, op, known)
+		},
+	} {
+		s := crashOf(t, forgetful(refuses), durable+"\nseed: 1\ncheck: linearizable\nworkload: {every: 300ms}")
+		s.System.Code = "a program, which gets the shortest search"
+		r, err := scenarios.Replay(t.Context(), s, scenarios.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.AsExpected() || !strings.Contains(r.Reason, want) {
+			t.Errorf("%s: %s, expected %q", r.Status, r.Reason, want)
+		}
+	}
+}
+
+func TestKnobDoesNotHideSavedFailure(t *testing.T) {
+	s := crashOf(t, forgetful(withSeeds(refusesWrites, 1)), "seed: 1\ncheck: linearizable")
+	r, err := scenarios.Replay(t.Context(), s, scenarios.Options{Knobs: scenarios.Values{"excuse": "silence"}})
+	if err != nil || !r.Failed("linearizable") {
+		t.Errorf("%+v, %v", r, err)
+	}
+}
+
+func TestMisspeltRequest(t *testing.T) {
+	for name, want := range map[string]string{
+		"Opp": `request abort: nobody sent a request "Opp", did you mean "Op"?`, "Op": "", "Snapshot": "",
+	} {
+		s := crashOf(t, forgetful(nil), "faults: ['at 1s for 1ms: request abort "+name+" n1']")
+		if r := reportOf(t, s, scenarios.Options{Seed: 1}); r.Reason != want || r.AsExpected() != (want == "") {
+			t.Errorf("%s: %s: %s", name, r.Status, r.Reason)
+		}
+	}
+}

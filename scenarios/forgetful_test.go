@@ -185,5 +185,21 @@ var disguises = []struct {
 	{"transactions only write", "workload: {kind: transactions, reads: 0}\nchecks: [isolated]", nil, "unknown", "no read of"},
 	{"transactions only read", "workload: {kind: transactions, reads: 1}\nchecks: [isolated]", nil, "unknown", noWrite},
 	{"transactions end with the crash", "workload: {kind: transactions}\nchecks: [isolated]", staysDown, "unknown", unreadable},
+	{"only transactions without reads work again", "workload: {kind: transactions}\nchecks: [isolated]",
+		func(p *sim.Proc, op workload.Op, _ bool) bool {
+			return restarted(p) && strings.Contains(op.Input.String(), ":r")
+		},
+		"unknown", unreadable},
+	{"the crash precedes all transactions",
+		"workload: {kind: transactions}\nchecks: [isolated]\nfaults: ['at 1ms for 100ms: crash n1']", nil, "ok", notAcross},
+	{"one list stays broken", durable + "\nworkload: {kind: transactions, keys: 5}\nchecks: [isolated]\nsettle: 4s",
+		func(p *sim.Proc, op workload.Op, _ bool) bool {
+			return restarted(p) && strings.Contains(op.Input.String(), "k2")
+		},
+		"unknown", unreadable},
+	{"one queue stays broken", durable + "\nworkload: {kind: queue, keys: 5}\nsettle: 4s",
+		func(p *sim.Proc, op workload.Op, _ bool) bool { return restarted(p) && op.Key == "k2" }, "unknown", unreadable},
+	{"a backlog covers the end of the queue", durable + "\nworkload: {kind: queue, keys: 1, clients: 1, reads: 0.1, every: 10ms}",
+		nil, "ok", notAcross},
 	{"a long run forgets the writes", "run: 10m\nworkload: {every: 400ms}", staysDown, "unknown", unreadable},
 }

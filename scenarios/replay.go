@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -15,6 +16,7 @@ const (
 	mostSeeds   = 3000
 	mostEvents  = 3_000_000
 	seedsAtOnce = 10
+	leastTested = 30 // a shrunk run has so few operations that many seeds test nothing
 )
 
 // Replay runs a saved run, and returns the report that decides whether it still ends as expected. It ignores the
@@ -23,8 +25,8 @@ const (
 // Any change of code can move events, so that the saved seed misses a bug that is still there. If a saved failure
 // does not show, Replay therefore tries at least 300 seeds, on all cores. It returns the report of the lowest seed
 // that fails, or else that of the saved seed, or of the lowest seed that is ok if the saved one was not tested.
-// The notes of the report say what happened. There is no search if
-// the options change the run. If ctx ends first, Replay returns its error.
+// The report is unknown if a seed could not be judged, or if fewer than 30 were tested. Its notes say what happened.
+// There is no search if the options change the length of the run. If ctx ends first, Replay returns its error.
 func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 	o.Context = ctx
 	sweep := Sweep{Scenario: s, Options: o}
@@ -34,7 +36,7 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 		return nil, err
 	case saved == nil:
 		return nil, ctx.Err()
-	case !s.IsSavedFailure() || o.changesRun() || s.showsFailure(saved):
+	case !s.IsSavedFailure() || o.Until != 0 || o.For != 0 || s.showsFailure(saved):
 		return saved, nil
 	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
 		return saved, nil
@@ -52,20 +54,21 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 }
 
 // searchFailure returns the report of the lowest seed that shows the saved failure, or nil, and a sentence about it.
-// Without a failure, it returns the lowest seed that is ok if the saved seed needs a substitute.
+// Without a failure, it returns a seed that keeps the search from passing, or one that is ok as a substitute for the saved one.
 func (s Sweep) searchFailure(ctx context.Context, substitute bool) (found *Report, note string, err error) {
 	var events, unknown uint64
-	var tested *Report
+	var tested, untested, undecided *Report
 	s.Each = func(r *Report) {
-		if substitute && r.Outcome() == sim.OK && (tested == nil || r.Seed < tested.Seed) {
-			tested = r
-		}
 		events += r.Events
-		if r.Outcome() == sim.Unknown {
-			unknown++
-		}
-		if s.Scenario.showsFailure(r) && (found == nil || r.Seed < found.Seed) {
-			found = r
+		switch {
+		case s.Scenario.showsFailure(r):
+			found = lowerSeed(found, r)
+		case r.Outcome() == sim.OK:
+			tested = lowerSeed(tested, r)
+		case r.NotTested:
+			untested, unknown = lowerSeed(untested, r), unknown+1
+		case r.Outcome() == sim.Unknown:
+			undecided, unknown = lowerSeed(undecided, r), unknown+1
 		}
 	}
 	cheap := s.Scenario.System.Code == "" // the events of a program do not measure its work
@@ -85,7 +88,22 @@ func (s Sweep) searchFailure(ctx context.Context, substitute bool) (found *Repor
 	if unknown > 0 {
 		note += fmt.Sprintf(", but %d of them ended unknown", unknown)
 	}
-	return tested, note, nil
+	switch {
+	case s.Scenario.Expect != sim.OK:
+	case undecided != nil || s.To-unknown < leastTested:
+		return cmp.Or(undecided, untested), note + ", so the bug may still be there", nil
+	case substitute:
+		return tested, note, nil
+	}
+	return nil, note, nil
+}
+
+// lowerSeed returns the report with the lower seed. The first can be nil.
+func lowerSeed(a, b *Report) *Report {
+	if a != nil && a.Seed < b.Seed {
+		return a
+	}
+	return b
 }
 
 // IsSavedFailure reports whether the scenario stands for a run that failed. A file that expects ok and has no

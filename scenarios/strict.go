@@ -38,10 +38,13 @@ func (r *Report) Strict() error {
 	return strict(r.storm, len(r.Idle), r.Actions, r.Idle[0])
 }
 
-// Strict is [Report.Strict] for all seeds together.
+// Strict is [Report.Strict] for all seeds together. In a proof, it also fails if reads suggest lost values, see [Refusals].
 func (s *Summary) Strict() error {
 	if len(s.Warnings) > 0 {
 		return strictWarnings(s.Warnings)
+	}
+	if err := s.checkRefusals(); err != nil {
+		return err
 	}
 	if err := strictSkipped(s.storm, s.Skipped, s.Actions, s.OneSkipped); err != nil {
 		return err

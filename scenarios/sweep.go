@@ -69,6 +69,8 @@ type Seed struct {
 	UntestedChecks []string   `json:"untested_checks,omitempty"`
 	Covers         []Coverage `json:"covers,omitempty"` // in a proof
 
+	Refusals map[string]Refusals `json:"refusals,omitempty"` // in a proof, by error
+
 	Assertions map[string]int `json:"assertions,omitempty"` // as in the report
 	Breached   []BreachedRule `json:"breached,omitempty"`   // if no check failed
 }
@@ -113,6 +115,7 @@ type Summary struct {
 
 	oneSeed     uint64 // of OneIdle
 	skippedSeed uint64 // of OneSkipped
+	refusals    map[string]Refusals
 }
 
 const (

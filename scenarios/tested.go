@@ -39,6 +39,7 @@ func (s Sweep) weigh(r *Seed, report *Report) {
 	if !s.Proof {
 		return
 	}
+	r.Refusals = refusalsIn(report.history.Ops)
 	for _, c := range report.Checks {
 		if c.Verdict == checker.OK {
 			r.Covers = append(r.Covers, Coverage{c.Check, 1, *cmp.Or(c.Chances, new(0))})
@@ -55,6 +56,7 @@ func (s *Summary) addTested(r Seed) {
 		return
 	}
 	s.Tested++
+	s.addRefusals(r)
 	for _, name := range r.UntestedChecks {
 		if s.UntestedChecks == nil {
 			s.UntestedChecks = map[string]int{}
