@@ -29,7 +29,7 @@
 //
 // Phase 1. A server that has not heard from a leader for a while starts a ballot with a number of its
 // own. If a majority promises to accept nothing in older ballots, it leads. One phase 1 serves all
-// slots.
+// slots. The ballot is on the leader's own disk first, so no crash makes it use a ballot twice.
 //
 // Phase 2. The leader proposes each command for the next free slot. The value is chosen when a majority
 // has it on disk: after two message delays and 2(n-1) messages. Slots are independent, so a lost message
@@ -42,7 +42,8 @@
 //
 // Members. The acceptors are a value in the state machine. A change takes effect window slots after its
 // own, and the leader proposes nothing further ahead. So all servers agree who votes on a slot. The
-// leader repeats phase 1 with the new acceptors before it uses them.
+// leader repeats phase 1 with the new acceptors before it uses them. A spare that hears no leader
+// asks the others what was chosen, because it may have become an acceptor.
 //
 // # Compared with Raft
 //

@@ -22,15 +22,19 @@ func (s *server) scout(p *sim.Proc) {
 	ballot := (s.Epoch/n+1)*n + s.number
 	s.heard, s.rival = p.Elapsed(), true
 	s.learnBallot(p, ballot)
-	covers := s.Objects[members].Index
+	covers, stored := s.Objects[members].Index, false
 	promises, ok := kit.Quorum(p, s.acceptors(s.Applied+1, s.Applied+s.Window), func(p *sim.Proc, to string) (Promise, error) {
 		answer, err := kit.Call[Promise](p, to, Prepare{ballot}, s.Retry, s.handle)
 		if err == nil && answer.Ballot != ballot {
 			s.learnBallot(p, answer.Ballot)
 			err = errRefused
 		}
+		stored = stored || to == s.name && err == nil
 		return answer, err
 	})
+	if ok && !stored && !s.ReusesBallot {
+		s.Sync(p) // otherwise it could lead in this ballot again after a crash, and propose other values
+	}
 	if !ok || s.Epoch != ballot {
 		return
 	}
@@ -155,6 +159,9 @@ func (c *cluster) administer(p *sim.Proc) {
 	r, s := p.Rand("operator"), c.connect(p)
 	for {
 		p.Sleep(c.Reconfigure)
+		if c.ReconfigureUntil > 0 && p.World().Now() > c.ReconfigureUntil {
+			return
+		}
 		now, outcome := s.Do(p, workload.Op{Name: "read", Key: members}, c.Reconfigure)
 		if outcome != checker.OutcomeOK {
 			continue

@@ -101,6 +101,9 @@ func (s *server) watch(p *sim.Proc) {
 		case (silent >= patience || s.Duel && s.rival) && s.isAcceptor():
 			patience = r.Duration(s.Patience, 2*s.Patience)
 			s.scout(p)
+		case silent >= 2*s.Patience && !s.SpareWaits: // it may be an acceptor by now, with no leader left to tell it
+			s.learnFrom(p, sim.Pick(r, kit.Without(s.names, []string{s.name})))
+			p.Sleep(s.Heartbeat)
 		default:
 			p.Sleep(max(s.Heartbeat, patience-silent))
 		}
@@ -120,18 +123,25 @@ func (s *server) catchUp(p *sim.Proc) {
 		if from == s.name || from == "" || failed {
 			from = sim.Pick(r, s.names)
 		}
-		answer, err := kit.Call[Chosen](p, from, Learn{s.Length}, s.Retry, s.handle)
-		if failed = err != nil || answer.Copy == nil && len(answer.Entries) == 0; failed {
+		if failed = !s.learnFrom(p, from); failed {
 			p.Sleep(s.Heartbeat)
-			continue
-		}
-		if answer.Copy != nil && answer.Copy.Length > s.Length {
-			s.Install(p, answer.Copy)
-		}
-		for _, e := range answer.Entries {
-			s.decide(p, e)
 		}
 	}
+}
+
+// learnFrom asks a server for the next chosen values, and reports whether it had any.
+func (s *server) learnFrom(p *sim.Proc, from string) bool {
+	answer, err := kit.Call[Chosen](p, from, Learn{s.Length}, s.Retry, s.handle)
+	if err != nil {
+		return false
+	}
+	if answer.Copy != nil && answer.Copy.Length > s.Length {
+		s.Install(p, answer.Copy)
+	}
+	for _, e := range answer.Entries {
+		s.decide(p, e)
+	}
+	return answer.Copy != nil || len(answer.Entries) > 0
 }
 
 // decide learns the chosen value of a slot, and applies all values up to the first unknown slot.

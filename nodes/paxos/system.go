@@ -43,6 +43,7 @@ var System = &scenarios.System{
 			return kit.Without(current, []string{name})
 		})},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,
@@ -57,15 +58,17 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Heartbeat   time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of the leader"`
-	Patience    time.Duration `default:"500ms" min:"10ms" help:"a server starts a ballot after one to two times this silence of the leader"`
+	Patience    time.Duration `default:"500ms" draw:"300ms 500ms" min:"10ms" help:"a server starts a ballot after one to two times this silence of the leader"`
 	Duel        bool          `default:"false" help:"a leader that is overtaken starts a newer ballot at once, instead of waiting for silence"`
-	Window      uint64        `default:"50" min:"1" help:"number of slots that the leader may use at the same time; a change of members takes effect after as many"`
-	Spares      int           `default:"0" min:"0" help:"number of servers that are no acceptors at first"`
-	Reconfigure time.Duration `default:"0s" min:"0s" help:"interval at which an operator replaces a random acceptor by a spare; 0s means never"`
-	LogKeep     uint64        `default:"200" min:"1" help:"number of chosen values kept for servers that are behind; a server further behind copies all data"`
+	Window      uint64        `default:"50" draw:"3 10 50" min:"1" help:"number of slots that the leader may use at the same time; a change of members takes effect after as many"`
+	Spares      int           `default:"0" draw:"0 1 1 2" min:"0" help:"number of servers that are no acceptors at first"`
+	Reconfigure time.Duration `default:"0s" draw:"0s 1s 3s" min:"0s" help:"interval at which an operator replaces a random acceptor by a spare; 0s means never"`
+	LogKeep     uint64        `default:"200" draw:"5 60 200" min:"1" help:"number of chosen values kept for servers that are behind; a server further behind copies all data"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
-	Fsync       time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Retry       time.Duration `default:"300ms" min:"1ms" help:"how long clients and servers wait for a reply before they ask again"`
+	Fsync       time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Retry       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long clients and servers wait for a reply before they ask again"`
+
+	ReconfigureUntil time.Duration `default:"0s" min:"0s" help:"time after which no acceptor is replaced; 0s means no limit"`
 }
 
 // mutants break the rules of the protocol.
@@ -75,6 +78,8 @@ type mutants struct {
 	ForgetsPromise    bool `breaks:"P4: an acceptor answers phase 1 before its promise is on disk" scenario:"power-loss" check:"persistence" seeds:"20" knobs:"fsync=10ms"`
 	AcceptsOldBallots bool `breaks:"P2: an acceptor accepts values of a ballot older than its promise" scenario:"minority-leader" check:"one-value-per-slot" seeds:"20"`
 	SkipsPhase1       bool `breaks:"P2: after a change of members, the leader asks the new acceptors without phase 1" scenario:"replaced-members" check:"one-value-per-slot" seeds:"50"`
+	ReusesBallot      bool `breaks:"P2: a server leads before its ballot is on its own disk, and uses it again after a crash" scenario:"slow-candidate" check:"one-value-per-slot" seeds:"20"`
+	SpareWaits        bool `breaks:"P6: only a leader can tell a spare that it has become an acceptor" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
 }
 
 // counts become the measures of a run.
