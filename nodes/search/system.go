@@ -36,6 +36,7 @@ var System = &scenarios.System{
 	Roles: []scenarios.Role{
 		{Name: "master", Help: "the server that decides which copies are in sync", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "master") }},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return of(sc).connect() },
@@ -44,15 +45,15 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Shards     int           `default:"2" min:"1" help:"number of parts of the index"`
-	Replicas   int           `default:"2" min:"0" help:"copies of each shard besides the primary"`
-	Refresh    time.Duration `default:"1s" min:"1ms" help:"interval at which new documents become visible to searches"`
+	Shards     int           `default:"2" draw:"1 2" min:"1" help:"number of parts of the index"`
+	Replicas   int           `default:"2" draw:"1 2" min:"0" help:"copies of each shard besides the primary"`
+	Refresh    time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"interval at which new documents become visible to searches"`
 	Beat       time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of the master"`
-	Silence    time.Duration `default:"600ms" min:"10ms" help:"silence after which a server or the master is taken for dead"`
+	Silence    time.Duration `default:"600ms" draw:"400ms 600ms" min:"10ms" help:"silence after which a server or the master is taken for dead"`
 	Work       time.Duration `default:"200us" min:"0s" help:"CPU time to index a document"`
 	SearchWork time.Duration `default:"500us" min:"0s" help:"CPU time to search a shard"`
-	Fsync      time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout    time.Duration `default:"300ms" min:"1ms" help:"how long a server waits for another one"`
+	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout    time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long a server waits for another one"`
 }
 
 // mutants break the rules of the protocol.
@@ -60,6 +61,7 @@ type mutants struct {
 	ObeysOldPrimaries bool `breaks:"S1: a copy accepts writes of a primary that was replaced" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
 	PromotesAnyCopy   bool `breaks:"S1: a server without all documents can become a primary" scenario:"last-copy" check:"acknowledged-writes" seeds:"20"`
 	FollowsTwoMasters bool `breaks:"S1: a server that sees both sides of a partition obeys a master on each side" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
+	IgnoresRivals     bool `breaks:"progress: a server does not learn the terms of the candidates that it rejects, so it cannot win their votes" scenario:"rivals" check:"objectives" seeds:"5"`
 }
 
 // counts become the measures of a run.
@@ -84,6 +86,7 @@ func place(sc *scenarios.Cluster) {
 	c.replication = &insync.Config[Document]{
 		Cluster: sc, Master: "master", Shards: s.Shards, Copies: 1 + s.Replicas, Beat: s.Beat, Silence: s.Silence, Timeout: s.Timeout,
 		Unclean: m.PromotesAnyCopy, ObeysOldPrimaries: m.ObeysOldPrimaries, FollowsTwoMasters: m.FollowsTwoMasters,
+		IgnoresRivals: m.IgnoresRivals,
 	}
 	for _, name := range c.names {
 		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})

@@ -44,10 +44,12 @@ type Config[E comparable] struct {
 	ObeysOldPrimaries bool // a copy accepts writes of a primary that was replaced
 	FollowsTwoMasters bool // a server that sees both sides of a partition obeys a master on each side
 	ForgetsTail       bool // after a restart, a copy drops writes that other copies may lack
+	IgnoresRivals     bool // a server does not learn the terms of the candidates that it rejects
 
 	// Seen from outside:
 	servers map[string]*Server[E]
 	removed map[E]scenarios.Earlier // who has removed an entry last
+	inForce State                   // the newest, also if all servers that knew it have restarted
 }
 
 // Server is a server's part of the cluster. Its fields can be read at any time.
@@ -62,6 +64,7 @@ type Server[E comparable] struct {
 	journal *kit.Journal[change[E]]
 
 	term     uint64        // the newest in which it voted
+	seen     uint64        // the newest term that a candidate knew
 	accepted State         // the newest that a master sent
 	heard    time.Duration // when it heard of the master
 	master   string
@@ -87,8 +90,11 @@ func (c *Config[E]) Newest() (best *Server[E]) {
 
 // Log returns the entries that the primary of a shard has.
 func (c *Config[E]) Log(shard int) []Entry[E] {
-	if s := c.Newest(); s != nil && c.servers[s.Primary(shard)] != nil {
-		return c.servers[s.Primary(shard)].Copies[shard].Entries
+	if len(c.inForce.Shards) == 0 {
+		return nil
+	}
+	if primary := c.servers[c.inForce.Shards[shard].InSync[0]]; primary != nil {
+		return primary.Copies[shard].Entries
 	}
 	return nil
 }

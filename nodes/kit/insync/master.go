@@ -38,7 +38,7 @@ func (s *Server[E]) elect(p *sim.Proc) {
 		if p.Elapsed()-s.heard < s.config.Silence {
 			continue
 		}
-		if v := (Vote{s.name, s.term + 1, s.accepted.Stamp, true}); s.ask(p, v) {
+		if v := (Vote{s.name, max(s.term, s.seen) + 1, s.accepted.Stamp, true}); s.ask(p, v) {
 			if v.Try = false; s.ask(p, v) {
 				s.lead(p, v.Term)
 			}
@@ -55,6 +55,9 @@ func (s *Server[E]) ask(p *sim.Proc, v Vote) bool {
 
 // vote answers a candidate. A server that hears a master rejects other candidates before they disturb it.
 func (s *Server[E]) vote(p *sim.Proc, v Vote) (any, error) {
+	if !s.config.IgnoresRivals {
+		s.seen = max(s.seen, v.Term-1) // its own candidacy may need this rival's vote
+	}
 	follows := p.Elapsed()-s.heard < s.config.Silence && s.master != v.From
 	if v.Term <= s.term || !s.config.FollowsTwoMasters && (s.accepted.After(v.Newer) || v.Try && follows) {
 		return nil, sim.ErrUnavailable
@@ -207,6 +210,9 @@ func (s *Server[E]) apply(p *sim.Proc, st State) {
 		return
 	}
 	s.State = st
+	if st.After(s.config.inForce.Stamp) {
+		s.config.inForce = st
+	}
 	for i, sh := range st.Shards {
 		if sh.InSync[0] == s.name && st.Members[s.name] == s.id {
 			s.promote(p, i, sh)

@@ -2,13 +2,12 @@ scenario: storm
 shows: Random crashes and partitions. No acknowledged document is lost.
 tags: [chaos testing, search index, durability]
 system: search
-nodes: 5
-workload: {kind: set, clients: 5, keys: 5, every: 50ms}
+workload: {kind: set, clients: 4, keys: 8, every: 100ms}
 storm:
+  dense: true
   budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 16KB/s, slow: 20x, clock-drift: 50000ppm, clock-jump: 5s}
-  faults: 1-30
-  for: 100ms-4s
+  for: 100ms-3s
 checks: [acknowledged-writes, convergence, progress]
-run: 20s
-settle: 12s
+run: 8s
+settle: 5s
 expect: ok
