@@ -22,6 +22,7 @@ type site struct {
 	synced            int // number of changes that are on the disk here
 	copied            int // number of changes that are on the disk of the standby
 	seen              int // number of changes that were shown to the checks
+	recovered         int // the incarnation of its node, once it has read its journals
 	journal           *kit.Journal[Transfer]
 	promotion         *kit.Journal[bool]
 	changed           sim.Cond
@@ -41,6 +42,7 @@ func (c *cluster) boot(bank, name, other string) func(p *sim.Proc) {
 		s.journal = kit.OpenJournal(p, "changes", func(t Transfer) { s.keep(p, t) })
 		s.promotion = kit.OpenJournal(p, "promotion", func(bool) { s.serving = name })
 		s.synced, s.copied, s.seen = len(s.changes), len(s.changes), len(s.changes)
+		s.recovered = p.Node().Incarnation()
 		p.Show(func() []sim.Field {
 			return kit.Fields("serves", s.serving == name, "transfers", len(s.transfers), "pending", len(s.pending))
 		})

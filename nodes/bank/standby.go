@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -48,6 +49,16 @@ func (s *site) receive(p *sim.Proc, m Copy) (int, error) {
 		return -1, nil
 	}
 	return 0, sim.ErrUnavailable // it is taking over
+}
+
+// promoteSite is the operator's command. It waits until the site has read its journals.
+func promoteSite(c *scenarios.Cluster, p *sim.Proc) {
+	for ; ; p.Sleep(time.Millisecond) {
+		if s := of(c).sites[p.Node().Name()]; s != nil && s.recovered == p.Node().Incarnation() {
+			s.promote(p)
+			return
+		}
+	}
 }
 
 // promote lets the standby take over. On the primary, it does nothing.

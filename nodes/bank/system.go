@@ -38,8 +38,9 @@ var System = &scenarios.System{
 	},
 	Mutants: kit.Mutants[mutants](),
 	Commands: []scenarios.Command{
-		{Name: "promote", Help: "a standby, dr1 for bank b1, takes over for good", Run: func(c *scenarios.Cluster, p *sim.Proc) { of(c).sites[p.Node().Name()].promote(p) }},
+		{Name: "promote", Help: "a standby, dr1 for bank b1, takes over for good", Run: promoteSite},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -51,13 +52,13 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Sync      bool          `default:"true" help:"a bank waits for its standby before it answers"`
-	Distance  time.Duration `default:"5ms" min:"0s" help:"network latency between a bank and its standby"`
-	Overdraft int           `default:"200" min:"0" help:"how much a customer can owe the bank; all begin with nothing"`
-	Expiry    time.Duration `default:"2s" min:"10ms" help:"how long money is reserved for a payment to another bank"`
-	Patience  time.Duration `default:"500ms" min:"10ms" help:"how long a bank waits before it asks the payer's bank how a payment has ended"`
+	Distance  time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"network latency between a bank and its standby"`
+	Overdraft int           `default:"200" draw:"100 200" min:"0" help:"how much a customer can owe the bank; all begin with nothing"`
+	Expiry    time.Duration `default:"2s" draw:"300ms 2s" min:"10ms" help:"how long money is reserved for a payment to another bank"`
+	Patience  time.Duration `default:"500ms" draw:"100ms 500ms" min:"10ms" help:"how long a bank waits before it asks the payer's bank how a payment has ended"`
 	Work      time.Duration `default:"20us" min:"0s" help:"CPU time of a bank per request"`
-	Fsync     time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout   time.Duration `default:"300ms" min:"1ms" help:"how long customers and banks wait for an answer before they ask again"`
+	Fsync     time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout   time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long customers and banks wait for an answer before they ask again"`
 }
 
 // mutants break the rules.
