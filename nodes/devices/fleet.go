@@ -3,7 +3,6 @@ package devices
 import (
 	"time"
 
-	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -15,7 +14,6 @@ type fleet struct {
 	devices []device
 	offline int // devices without a session
 	random  *sim.Rand
-	done    map[checker.Value]bool // the commands that were carried out
 
 	stuck         bool          // a device has waited for too long, as seen from outside
 	looked, awake time.Duration // the last look at that, and the end of the last pause
@@ -33,7 +31,7 @@ type device struct {
 }
 
 func (c *cluster) power(p *sim.Proc) {
-	f := &fleet{cluster: c, devices: make([]device, c.Devices), offline: c.Devices, random: p.Rand("backoff"), done: map[checker.Value]bool{}}
+	f := &fleet{cluster: c, devices: make([]device, c.Devices), offline: c.Devices, random: p.Rand("backoff")}
 	c.fleet = f
 	p.Show(func() []sim.Field { return kit.Fields("offline", f.offline) })
 	p.Handle(f.handle)

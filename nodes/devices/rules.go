@@ -10,14 +10,14 @@ import (
 
 // acknowledged is called when a gateway has acknowledged a command.
 func (s *session) acknowledged(p *sim.Proc, device int, command checker.Value) {
-	if !s.fleet.done[command] {
+	if !s.done[command] {
 		s.around.Breach(p, "%s acknowledges command %v, although device %d has not carried it out", s.server, command, device)
 	}
 }
 
 // waits is called now and then. A device must not wait for an answer that never comes.
 func (f *fleet) waits(p *sim.Proc) {
-	const pause = 10 * time.Second // longer than between two calls
+	const pause = time.Second // longer than between two calls, while any gateway answers
 	now, most := p.World().Now(), f.Timeout+max(f.Base, f.Cap)+time.Second
 	if now-f.looked > pause { // the devices were paused
 		f.awake = now
@@ -38,7 +38,7 @@ func carriedOut(r *scenarios.Run) scenarios.Result {
 			continue
 		}
 		commands++
-		if !of(r.Cluster).fleet.done[op.Input] {
+		if !of(r.Cluster).done[op.Input] {
 			return scenarios.Violated("a device has not carried out an acknowledged command: %v", op)
 		}
 	}

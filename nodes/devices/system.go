@@ -31,7 +31,11 @@ var System = &scenarios.System{
 			Liveness: true, AtEnd: true, Judge: back},
 		{Name: "carried-out", Claim: "an acknowledged command was carried out", Judge: carriedOut},
 	},
-	Mutants:   kit.Mutants[mutants](),
+	Mutants: kit.Mutants[mutants](),
+	Roles: []scenarios.Role{
+		{Name: "city", Help: "the node with all devices", Find: func(c *scenarios.Cluster) []string { return []string{of(c).city} }},
+	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session {
@@ -49,16 +53,16 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Devices   int           `default:"3000" min:"1" help:"number of devices; they start at the same moment"`
-	Backoff   string        `default:"full-jitter" choices:"fixed exponential full-jitter" help:"pauses of a device between its attempts to connect"`
-	Base      time.Duration `default:"1s" min:"1ms" help:"the first pause; with full jitter, its maximum"`
-	Cap       time.Duration `default:"10s" min:"1ms" help:"the longest pause"`
-	Queue     int           `default:"100" min:"0" help:"number of devices that can wait at a gateway; 0 means no limit"`
+	Devices   int           `default:"3000" draw:"30 100" min:"1" help:"number of devices; they start at the same moment"`
+	Backoff   string        `default:"full-jitter" draw:"fixed exponential full-jitter" choices:"fixed exponential full-jitter" help:"pauses of a device between its attempts to connect"`
+	Base      time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"the first pause; with full jitter, its maximum"`
+	Cap       time.Duration `default:"10s" draw:"1s 2s" min:"1ms" help:"the longest pause"`
+	Queue     int           `default:"100" draw:"0 10 100" min:"0" help:"number of devices that can wait at a gateway; 0 means no limit"`
 	Handshake time.Duration `default:"5ms" min:"0s" help:"CPU time of a gateway per new session"`
 	Refusal   time.Duration `default:"100us" min:"0s" help:"CPU time of a gateway per device that it refuses"`
-	Timeout   time.Duration `default:"1s" min:"10ms" help:"how long devices and customers wait for an answer"`
-	Lease     time.Duration `default:"0s" min:"0s" help:"how long a session lasts; devices renew it earlier; 0s: as long as the connection"`
-	KeepAlive time.Duration `default:"5s" min:"100ms" help:"silence after which devices give up the connection to a gateway"`
+	Timeout   time.Duration `default:"1s" draw:"300ms 1s" min:"10ms" help:"how long devices and customers wait for an answer"`
+	Lease     time.Duration `default:"0s" draw:"0s 0s 5s" min:"0s" help:"how long a session lasts; devices renew it earlier; 0s: as long as the connection"`
+	KeepAlive time.Duration `default:"5s" draw:"1s 2s" min:"100ms" help:"silence after which devices give up the connection to a gateway"`
 }
 
 // mutants break the rules.
@@ -90,12 +94,15 @@ type cluster struct {
 	second time.Duration     // the present one
 	recent int               // attempts in it
 	total  int
+
+	done map[checker.Value]bool // the commands that were carried out, also before a power cut
 }
 
 func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
 
 func place(sc *scenarios.Cluster) {
 	c := &cluster{around: sc, settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc), names: sc.Servers(), city: sc.NodeName("devices"), fleet: &fleet{}}
+	c.done = map[checker.Value]bool{}
 	sc.SetState(c)
 	for _, name := range c.names {
 		sc.World().Node(name, c.gateway)

@@ -2,12 +2,12 @@ scenario: storm
 shows: Gateways crash and links fail at random. All devices connect again.
 tags: [chaos testing, iot, reconnect]
 system: devices
-knobs: {devices: 500}
-workload: {kind: switches, clients: 5, keys: 100, every: 50ms}
+workload: {kind: switches, clients: 3, keys: 30, every: 100ms}
 storm:
+  dense: true
   budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 64KB/s, slow: 20x, clock-drift: 50000ppm, clock-jump: 5s}
-  faults: 1-30
-  for: 100ms-4s
-run: 20s
-settle: 40s
+  roles: [city]
+  for: 100ms-2s
+run: 8s
+settle: 12s
 expect: ok
