@@ -33,6 +33,7 @@ var System = &scenarios.System{
 		{Name: "agreement", Claim: "all nodes have the same chain, except for the newest blocks", AtEnd: true, Judge: agreement},
 	},
 	Mutants:   kit.Mutants[mutants](),
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -46,11 +47,11 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Interval      time.Duration `default:"1s" min:"1ms" help:"mean time between two blocks; 10 minutes in Bitcoin"`
-	Confirmations int           `default:"3" min:"1" help:"number of blocks after which a payment counts: its own, and those behind it"`
-	Verify        time.Duration `default:"5ms" min:"0s" help:"CPU time of a node to verify a block, before it tells others"`
-	Fsync         time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout       time.Duration `default:"300ms" min:"1ms" help:"how long customers wait for the answer of a node"`
+	Interval      time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"mean time between two blocks; 10 minutes in Bitcoin"`
+	Confirmations int           `default:"3" draw:"1 3 6" min:"1" help:"number of blocks after which a payment counts: its own, and those behind it"`
+	Verify        time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"CPU time of a node to verify a block, before it tells others"`
+	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long customers wait for the answer of a node"`
 	Attacker      float64       `default:"0.0" min:"0" max:"0.9" help:"share of the computing power that belongs to an attacker, who takes coins back"`
 }
 

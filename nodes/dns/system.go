@@ -37,6 +37,7 @@ var System = &scenarios.System{
 	Commands: []scenarios.Command{{Name: "repair", Help: "an operator puts the newest plan into the record", Run: func(c *scenarios.Cluster, p *sim.Proc) {
 		kit.Insist[bool](p, of(c).name, Repair{}, time.Second, kit.Forever)
 	}}},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place: func(sc *scenarios.Cluster) {
 		c := &cluster{settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc), around: sc, name: sc.NodeName("dns")}
@@ -52,9 +53,9 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Guard     string        `default:"apply" choices:"apply start" help:"when an enactor's plan is compared with the one in the record: when it is applied, or only before the enactor starts to work"`
-	PlanEvery time.Duration `default:"1s" min:"1ms" help:"time between two plans, and between two looks of an enactor"`
-	Work      time.Duration `default:"500ms" min:"0s" help:"CPU time of an enactor per plan"`
-	Keep      uint64        `default:"5" min:"0" help:"number of older plans that an enactor does not delete"`
+	PlanEvery time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"time between two plans, and between two looks of an enactor"`
+	Work      time.Duration `default:"500ms" draw:"20ms 100ms 500ms" min:"0s" help:"CPU time of an enactor per plan"`
+	Keep      uint64        `default:"5" draw:"0 1 5" min:"0" help:"number of older plans that an enactor does not delete"`
 }
 
 // mutants break the rules.

@@ -36,7 +36,11 @@ var System = &scenarios.System{
 			Chance: "order of a replaced controller", Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).both }},
 		{Name: "agree", Claim: "both sides end up with the newest setting", AtEnd: true, Judge: judgeSettings},
 	},
-	Mutants:   kit.Mutants[mutants](),
+	Mutants: kit.Mutants[mutants](),
+	Roles: []scenarios.Role{
+		{Name: "manager", Help: "the cloud", Find: func(c *scenarios.Cluster) []string { return []string{of(c).cloud} }},
+	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -53,11 +57,11 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Every    time.Duration `default:"1s" min:"10ms" help:"time between two readings, and between two reports"`
-	Buffer   int           `default:"10000" min:"1" help:"number of readings that a site can keep"`
-	Batch    int           `default:"100" min:"1" help:"number of readings in a report"`
-	Takeover time.Duration `default:"5m40s" min:"0s" help:"silence of a site after which the cloud controls its valve; 0s: never"`
-	Timeout  time.Duration `default:"1s" min:"1ms" help:"how long nodes and operators wait for an answer"`
+	Every    time.Duration `default:"1s" draw:"200ms 500ms" min:"10ms" help:"time between two readings, and between two reports"`
+	Buffer   int           `default:"10000" draw:"3 10000" min:"1" help:"number of readings that a site can keep"`
+	Batch    int           `default:"100" draw:"5 100" min:"1" help:"number of readings in a report"`
+	Takeover time.Duration `default:"5m40s" draw:"0s 1s 1s 3s" min:"0s" help:"silence of a site after which the cloud controls its valve; 0s: never"`
+	Timeout  time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long nodes and operators wait for an answer"`
 }
 
 // mutants break the rules.

@@ -43,6 +43,7 @@ var System = &scenarios.System{
 		{Name: "add-disk", Help: "gives a disk its share of the data", Run: weigh(crush.One)},
 		{Name: "drain-disk", Help: "moves the data of a disk to the others", Run: weigh(0)},
 	},
+	Worlds:    worlds,
 	Scenarios: texts,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return &session{Open(sc)} },
@@ -51,19 +52,19 @@ var System = &scenarios.System{
 
 // settings are the knobs. The times are those of Ceph divided by 20.
 type settings struct {
-	Data     int           `default:"1" min:"1" max:"32" help:"chunks of data of a file; with 1, its disks have copies"`
+	Data     int           `default:"1" draw:"1 1 2" min:"1" max:"32" help:"chunks of data of a file; with 1, its disks have copies"`
 	Parity   int           `default:"2" min:"0" max:"32" help:"further chunks, or copies: this number of disks can be lost"`
 	Spare    int           `default:"1" min:"0" help:"a group of disks takes requests while it can lose this number of them (Ceph: min_size)"`
-	Groups   int           `default:"16" min:"1" help:"placement groups: parts of the data that move together"`
+	Groups   int           `default:"16" draw:"1 2 4" min:"1" help:"placement groups: parts of the data that move together"`
 	Reserve  int           `default:"0" min:"0" help:"number of disks without data, until the command add-disk"`
 	Beat     time.Duration `default:"300ms" min:"10ms" help:"interval between heartbeats"`
-	Grace    time.Duration `default:"1s" min:"20ms" help:"silence after which a disk is marked down, if two others say so"`
-	Out      time.Duration `default:"30s" min:"0s" help:"time after which others get the data of a disk that is down"`
-	Repairs  int           `default:"3" min:"1" help:"number of objects that a primary repairs at the same time"`
-	Scrub    time.Duration `default:"5s" min:"100ms" help:"interval at which the disks of a group compare what they have; every seventh time, they read all data"`
+	Grace    time.Duration `default:"1s" draw:"700ms 1s" min:"20ms" help:"silence after which a disk is marked down, if two others say so"`
+	Out      time.Duration `default:"30s" draw:"1s 30s" min:"0s" help:"time after which others get the data of a disk that is down"`
+	Repairs  int           `default:"3" draw:"1 3" min:"1" help:"number of objects that a primary repairs at the same time"`
+	Scrub    time.Duration `default:"5s" draw:"1s 5s" min:"100ms" help:"interval at which the disks of a group compare what they have; every seventh time, they read all data"`
 	FileSize int           `default:"100" min:"20" help:"bytes in each file of the scenario's clients"`
 	Work     time.Duration `default:"50us" min:"0s" help:"CPU time of a disk's server per request"`
-	Fsync    time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
+	Fsync    time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 }
 
 // mutants break the rules of the protocol.

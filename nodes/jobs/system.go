@@ -43,6 +43,7 @@ var System = &scenarios.System{
 		{Name: "mappers", Help: "workers with the output of finished map tasks of the current job", Find: mappers},
 		{Name: "storage", Help: "the disks of the file system", Find: func(c *scenarios.Cluster) []string { return of(c).storage.Servers() }},
 	},
+	Worlds:    worlds,
 	Scenarios: texts,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -62,15 +63,15 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Reducers int           `default:"3" min:"1" help:"number of reduce tasks of a job"`
-	Split    int           `default:"4" min:"1" help:"number of files that a map task reads"`
-	Backup   time.Duration `default:"400ms" min:"0s" help:"a task that takes longer is given to a second worker, if one is idle; 0 means never"`
-	Silence  time.Duration `default:"1s" min:"10ms" help:"silence after which the master takes a worker for dead"`
+	Reducers int           `default:"3" draw:"1 2" min:"1" help:"number of reduce tasks of a job"`
+	Split    int           `default:"4" draw:"2 4" min:"1" help:"number of files that a map task reads"`
+	Backup   time.Duration `default:"400ms" draw:"0s 100ms 400ms" min:"0s" help:"a task that takes longer is given to a second worker, if one is idle; 0 means never"`
+	Silence  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which the master takes a worker for dead"`
 	Every    time.Duration `default:"1s" min:"1ms" help:"shortest time between two rounds of the pipeline"`
-	Poll     time.Duration `default:"50ms" min:"1ms" help:"pause of a worker that has nothing to do"`
+	Poll     time.Duration `default:"50ms" draw:"50ms 100ms" min:"1ms" help:"pause of a worker that has nothing to do"`
 	Map      time.Duration `default:"2ms" min:"0s" help:"CPU time of a map task per line of its input"`
 	Reduce   time.Duration `default:"2ms" min:"0s" help:"CPU time of a reduce task per pair"`
-	Disks    int           `default:"4" min:"3" help:"number of disks of the file system"`
+	Disks    int           `default:"4" draw:"3 4" min:"3" help:"number of disks of the file system"`
 	Disk     time.Duration `default:"5ms" min:"0s" help:"time that the disk of a worker needs for a file"`
 	Timeout  time.Duration `default:"1s" min:"1ms" help:"how long nodes wait for each other"`
 }

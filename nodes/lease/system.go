@@ -43,6 +43,7 @@ var System = &scenarios.System{
 		{Name: "leader", Help: "the server that has the lease", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "leader") }},
 		{Name: "followers", Help: "the servers that wait for the lease", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "follower") }},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Forgets:   true,
 	Place: func(sc *scenarios.Cluster) {
@@ -61,10 +62,10 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Lease    time.Duration `default:"1500ms" min:"10ms" help:"how long the lease must stay unchanged before another server takes it"`
-	Deadline time.Duration `default:"1s" min:"1ms" help:"how long a leader leads after it has asked for its lease"`
-	Retry    time.Duration `default:"200ms" min:"1ms" help:"how often the leader renews the lease, and the others look at it"`
-	Timeout  time.Duration `default:"300ms" min:"1ms" help:"how long the leader waits for the store"`
+	Lease    time.Duration `default:"1500ms" draw:"750ms 1500ms" min:"10ms" help:"how long the lease must stay unchanged before another server takes it"`
+	Deadline time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"how long a leader leads after it has asked for its lease"`
+	Retry    time.Duration `default:"200ms" draw:"100ms 200ms" min:"1ms" help:"how often the leader renews the lease, and the others look at it"`
+	Timeout  time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long the leader waits for the store"`
 }
 
 // mutants break the rules of the protocol.

@@ -41,6 +41,7 @@ var System = &scenarios.System{
 	Roles: []scenarios.Role{
 		{Name: "applications", Help: "the servers that clients write through", Find: func(c *scenarios.Cluster) []string { return c.Servers()[3:] }},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session { return NewClient(sc) },
@@ -67,14 +68,14 @@ const dualWrite, outbox, capture = "dual-write", "outbox", "log"
 
 // settings are the knobs.
 type settings struct {
-	Way        string        `default:"outbox" choices:"dual-write outbox log" help:"how changes reach the index: the application writes them to both; a relay polls an outbox table; or it reads the log of the database (change data capture)"`
+	Way        string        `default:"outbox" draw:"outbox log" choices:"dual-write outbox log" help:"how changes reach the index: the application writes them to both; a relay polls an outbox table; or it reads the log of the database (change data capture)"`
 	Idempotent bool          `default:"true" help:"the index recognises changes that it has had"`
-	Poll       time.Duration `default:"100ms" min:"1ms" help:"pause of the relay when the outbox is empty"`
-	Save       time.Duration `default:"1s" min:"0s" help:"how often the relay saves its position in the log; 60s in Kafka Connect"`
+	Poll       time.Duration `default:"100ms" draw:"30ms 100ms" min:"1ms" help:"pause of the relay when the outbox is empty"`
+	Save       time.Duration `default:"1s" draw:"0s 1s" min:"0s" help:"how often the relay saves its position in the log; 60s in Kafka Connect"`
 	Takes      sim.Dist      `default:"exponential 2ms" help:"how long a transaction takes after it got its ID"`
 	Indexing   sim.Dist      `default:"exponential 2ms" help:"how long the index works on changes before they are visible"`
-	Fsync      time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout    time.Duration `default:"300ms" min:"1ms" help:"how long nodes wait for an answer"`
+	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout    time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long nodes wait for an answer"`
 }
 
 // mutants break the rules of the protocol.

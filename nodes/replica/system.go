@@ -35,6 +35,7 @@ var System = &scenarios.System{
 			return v.String("reads") != "primary"
 		}},
 	), scenarios.Role{Name: "monitors", Help: "the monitors that are up", Find: func(c *scenarios.Cluster) []string { return c.Up(of(c).monitors) }}),
+	Worlds:    worlds,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,
@@ -44,27 +45,27 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Ack        string        `default:"semisync" choices:"async semisync sync" help:"a write is acknowledged when it is on disk at the primary, at k replicas too, or at all replicas"`
-	K          int           `default:"1" min:"1" help:"number of replicas that semisync waits for"`
+	Ack        string        `default:"semisync" draw:"semisync semisync sync" choices:"async semisync sync" help:"a write is acknowledged when it is on disk at the primary, at k replicas too, or at all replicas"`
+	K          int           `default:"1" draw:"1 1 2" min:"1" help:"number of replicas that semisync waits for"`
 	Fallback   time.Duration `default:"0s" min:"0s" help:"how long the primary waits for replicas before it acknowledges alone, as in MySQL; 0s means never"`
-	Reads      string        `default:"primary" choices:"primary any nearest" help:"which server answers a read: the primary, a random one, or the nearest; replicas can be stale"`
-	Token      string        `default:"off" choices:"off wait redirect" help:"sessions see their own writes: a replica that lags waits, or redirects the read to the primary"`
+	Reads      string        `default:"primary" draw:"primary any nearest" choices:"primary any nearest" help:"which server answers a read: the primary, a random one, or the nearest; replicas can be stale"`
+	Token      string        `default:"off" draw:"off wait redirect" choices:"off wait redirect" help:"sessions see their own writes: a replica that lags waits, or redirects the read to the primary"`
 	Wait       time.Duration `default:"200ms" min:"1ms" help:"how long a lagging replica waits, with token=wait, before it redirects the read to the primary"`
 	Failover   string        `default:"monitors" choices:"monitors manual" help:"who promotes a new primary: monitors by majority vote, or an operator at the time in by-hand"`
-	Monitors   int           `default:"3" min:"1" max:"9" help:"number of monitors: m1, m2, ..."`
-	Quorum     int           `default:"2" min:"1" help:"number of monitors that must find the primary down before a failover starts"`
+	Monitors   int           `default:"3" draw:"1 3 3" min:"1" max:"9" help:"number of monitors: m1, m2, ..."`
+	Quorum     int           `default:"2" draw:"1 2" min:"1" help:"number of monitors that must find the primary down before a failover starts"`
 	Ping       time.Duration `default:"200ms" min:"1ms" help:"interval between a monitor's pings to a server"`
-	DownAfter  time.Duration `default:"1s" min:"10ms" help:"silence after which a monitor finds a server down; a lower value causes needless failovers"`
+	DownAfter  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which a monitor finds a server down; a lower value causes needless failovers"`
 	ByHand     time.Duration `default:"0s" min:"0s" help:"when the operator promotes a new primary, with failover=manual; 0s means never"`
 	Fencing    string        `default:"lease" choices:"none lease" help:"what stops a deposed primary: nothing (split brain), or a lease that monitors no longer renew"`
-	Lease      time.Duration `default:"1s" min:"10ms" help:"how long a lease lasts; no new primary is elected before it expires"`
+	Lease      time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"how long a lease lasts; no new primary is elected before it expires"`
 	ApplyDelay time.Duration `default:"0s" min:"0s" help:"how late the last server applies writes, to guard against mistakes such as accidental deletes"`
-	LogKeep    uint64        `default:"200" min:"1" help:"number of log entries kept for lagging replicas; a replica further behind copies all data"`
+	LogKeep    uint64        `default:"200" draw:"5 60 200" min:"1" help:"number of log entries kept for lagging replicas; a replica further behind copies all data"`
 	Sites      int           `default:"1" min:"1" max:"9" help:"number of sites over which servers, monitors and clients are spread"`
 	Distance   time.Duration `default:"60ms" min:"0s" help:"one-way latency between two sites"`
 	Work       time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
-	Fsync      time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes; every write waits for at least one"`
-	Retry      time.Duration `default:"300ms" min:"1ms" help:"how long a client waits for a reply before it tries another server"`
+	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes; every write waits for at least one"`
+	Retry      time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long a client waits for a reply before it tries another server"`
 }
 
 // mutants break the rules of the protocol.
@@ -83,8 +84,8 @@ type mutants struct {
 	ReadsAfterRestart      bool `breaks:"P1: a restarted primary answers reads before it knows what is committed" scenario:"primary-restarts" check:"linearizable" seeds:"10"`
 	IgnoresLease           bool `breaks:"P6: the primary ignores that its lease has expired" scenario:"split-brain-fenced" check:"fenced" seeds:"5"`
 	RestartForgetsLease    bool `breaks:"P6: after a restart, a monitor votes while the old primary may still have a lease" scenario:"lease-restart" check:"fenced" seeds:"10"`
-	IgnoresOldTokens       bool `breaks:"P3: ignores session tokens from before a failover" scenario:"failover-sessions" check:"read-your-writes" seeds:"10"`
-	AnswersAfterWait       bool `breaks:"P3: a lagging replica waits, then answers with stale data" scenario:"own-post-token" check:"read-your-writes" seeds:"10"`
+	IgnoresOldTokens       bool `breaks:"P3: ignores session tokens from before a failover" scenario:"failover-sessions" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
+	AnswersAfterWait       bool `breaks:"P3: a lagging replica waits, then answers with stale data" scenario:"own-post-token" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
 }
 
 // counts become the measures of a run.

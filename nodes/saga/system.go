@@ -48,6 +48,7 @@ var System = &scenarios.System{
 		{Name: "services", Help: "stock, payment and shipping", Find: func(c *scenarios.Cluster) []string { return c.Servers()[:3] }},
 		{Name: "coordinators", Help: "the order services", Find: func(c *scenarios.Cluster) []string { return c.Servers()[3:] }},
 	},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session { return NewClient(sc) },
@@ -58,16 +59,16 @@ const choreography = "choreography"
 
 // settings are the knobs.
 type settings struct {
-	Coordination  string        `default:"orchestration" choices:"orchestration choreography" help:"who decides on the next step: the order service, or each service when it hears of the last step"`
-	First         string        `default:"stock" choices:"stock payment" help:"the first step of an order"`
-	Recovery      string        `default:"forward" choices:"forward backward" help:"what a coordinator does with open sagas after a restart: go on, or cancel them"`
-	Patience      time.Duration `default:"1s" min:"1ms" help:"how long a coordinator waits for a service before it cancels the order"`
-	Pieces        int           `default:"1000" min:"0" help:"stock of each product"`
-	Declined      uint64        `default:"10" help:"one payment in this number is declined; 0 means none"`
-	Undeliverable uint64        `default:"20" help:"one order in this number cannot be shipped; 0 means none"`
-	Takes         sim.Dist      `default:"20ms" help:"how long a service waits for its warehouse, bank or carrier"`
-	Fsync         time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout       time.Duration `default:"300ms" min:"1ms" help:"how long nodes wait for an answer before they ask again"`
+	Coordination  string        `default:"orchestration" draw:"orchestration orchestration choreography" choices:"orchestration choreography" help:"who decides on the next step: the order service, or each service when it hears of the last step"`
+	First         string        `default:"stock" draw:"stock payment" choices:"stock payment" help:"the first step of an order"`
+	Recovery      string        `default:"forward" draw:"forward backward" choices:"forward backward" help:"what a coordinator does with open sagas after a restart: go on, or cancel them"`
+	Patience      time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long a coordinator waits for a service before it cancels the order"`
+	Pieces        int           `default:"1000" draw:"10 1000" min:"0" help:"stock of each product"`
+	Declined      uint64        `default:"10" draw:"3 10" help:"one payment in this number is declined; 0 means none"`
+	Undeliverable uint64        `default:"20" draw:"4 20" help:"one order in this number cannot be shipped; 0 means none"`
+	Takes         sim.Dist      `default:"20ms" draw:"2ms 20ms" help:"how long a service waits for its warehouse, bank or carrier"`
+	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long nodes wait for an answer before they ask again"`
 }
 
 // mutants break the rules of the protocol.

@@ -39,6 +39,7 @@ var System = &scenarios.System{
 			Chance: "read of a written field"},
 	},
 	Mutants:   kit.Mutants[mutants](),
+	Worlds:    worlds,
 	Scenarios: files,
 	Forgets:   true,
 	Place: func(sc *scenarios.Cluster) {
@@ -65,8 +66,8 @@ const price, discount = "price", "discount"
 
 // settings are the knobs.
 type settings struct {
-	Fsync   time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout time.Duration `default:"300ms" min:"1ms" help:"how long an application waits for the database"`
+	Fsync   time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long an application waits for the database"`
 }
 
 // mutants break the rules of the protocol.
