@@ -10,6 +10,7 @@ func (c *cluster) control(p *sim.Proc) {
 	start, ready, changed := Start{State: first()}, map[string]bool{}, sim.Cond{}
 	journal := kit.OpenJournal(p, "checkpoints", func(s State) { start.State = s })
 	start.Generation = p.Node().Incarnation() << 32 // higher than before a restart
+	newest := start.Step                            // in the journal, perhaps not yet synced
 	p.Show(func() []sim.Field { return kit.Fields("checkpoint", start.Step) })
 	p.Serve(func(p *sim.Proc, request sim.Message) (any, error) {
 		switch m := request.Body.(type) {
@@ -26,6 +27,10 @@ func (c *cluster) control(p *sim.Proc) {
 			}
 			return c.loads(p, m.Worker, c.restored(start), start), nil
 		case Save:
+			if m.Step < newest && !c.SavesLate {
+				return true, nil // a later checkpoint has overtaken it
+			}
+			newest = m.Step
 			journal.Append(m.State)
 			journal.Sync(p)
 			start.State = m.State

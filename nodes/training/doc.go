@@ -3,6 +3,7 @@
 // # Promises
 //
 //	T1  Each checkpoint equals that of a training without failures.    exact
+//	    It never replaces a newer one.
 //
 // # Messages
 //

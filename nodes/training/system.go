@@ -34,6 +34,7 @@ var System = &scenarios.System{
 	Roles: []scenarios.Role{
 		{Name: "storage", Help: "the node that has the checkpoints", Find: func(c *scenarios.Cluster) []string { return []string{of(c).controller} }},
 	},
+	Worlds:    worlds,
 	Scenarios: texts,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session { return session{of(sc)} },
@@ -55,16 +56,17 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Compute  sim.Dist      `default:"normal 50ms 5ms" help:"CPU time of a worker for its part of a step"`
-	Batch    int           `default:"4" min:"1" help:"number of examples of each worker in a step"`
-	Interval int           `default:"20" min:"1" help:"number of steps between two checkpoints"`
-	Save     time.Duration `default:"100ms" min:"1us" help:"how long it takes to write a checkpoint"`
-	Patience time.Duration `default:"1s" min:"10ms" help:"how long workers wait for each other before they start again from the last checkpoint"`
+	Batch    int           `default:"4" draw:"1 4" min:"1" help:"number of examples of each worker in a step"`
+	Interval int           `default:"20" draw:"1 3 8" min:"1" help:"number of steps between two checkpoints"`
+	Save     time.Duration `default:"100ms" draw:"10ms 100ms" min:"1us" help:"how long it takes to write a checkpoint"`
+	Patience time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"how long workers wait for each other before they start again from the last checkpoint"`
 }
 
 // mutants break the rules of the protocol.
 type mutants struct {
 	ForgetsMomentum bool `breaks:"T1: checkpoints have the step and the weights, but not the state of the optimizer" scenario:"crashes" check:"exact" seeds:"3"`
 	ForgetsPosition bool `breaks:"T1: after a restart, the workers read the data from the beginning" scenario:"crashes" check:"exact" seeds:"3"`
+	SavesLate       bool `breaks:"T1: a checkpoint that arrives late replaces a newer one" scenario:"late-checkpoint" check:"exact" seeds:"3"`
 }
 
 // counts become the measures of a run.
@@ -135,6 +137,9 @@ func (c *cluster) look(p *sim.Proc, got State) {
 		problem = fmt.Sprintf("used %d examples instead of %d, unlike", got.Position, c.right.Position)
 	}
 	c.verdict = scenarios.Violated("the checkpoint of step %d has %s a training without failures; %s has started the workers at %v", got.Step, problem, c.started.Who, c.started)
+	if got.Step < c.right.Step {
+		c.verdict = scenarios.Violated("%s replaces the checkpoint of step %d by that of step %d", c.controller, c.right.Step, got.Step)
+	}
 	c.verdict.Event = p.World().Events()
 }
 
