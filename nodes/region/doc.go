@@ -9,6 +9,7 @@
 //	G2  Unless both are active, one region sells at a time.      one-region
 //
 // With sync=true, an order is acknowledged when both regions have stored it, so no acknowledged order is lost.
+// With prepared=cold, each order then waits for the next backup.
 //
 // # Messages
 //

@@ -36,10 +36,12 @@ var System = &scenarios.System{
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
 		{Name: "selling", Help: "the regions that sell", Find: func(c *scenarios.Cluster) []string { return c.ByField("sells", "true") }},
+		{Name: "directory", Help: "the node dns", Find: func(c *scenarios.Cluster) []string { return []string{of(c).directory} }},
 	},
 	Commands: []scenarios.Command{{Name: "failback", Help: "moves the sales to this region without a loss", Run: func(c *scenarios.Cluster, p *sim.Proc) {
 		of(c).failback = p.Node().Name()
 	}}},
+	Worlds:    worlds,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -55,18 +57,18 @@ const (
 
 // settings are the knobs.
 type settings struct {
-	Prepared string        `default:"warm" choices:"cold warm active" help:"the second region: cold gets backups and must be started; warm copies each order and waits; active sells too"`
-	Sync     bool          `default:"false" help:"an order is acknowledged when both regions have stored it"`
-	Backup   time.Duration `default:"30s" min:"100ms" help:"with prepared=cold: time between two backups"`
-	Starts   time.Duration `default:"1m" min:"0s" help:"with prepared=cold: time to start the servers of a region and load the backup"`
-	TTL      time.Duration `default:"30s" min:"0s" help:"how long customers use an answer of dns"`
-	Silence  time.Duration `default:"10s" min:"1s" help:"silence after which dns takes a region for lost"`
-	Lease    time.Duration `default:"5s" min:"500ms" help:"how long a region may sell without hearing from dns"`
+	Prepared string        `default:"warm" draw:"cold warm warm active" choices:"cold warm active" help:"the second region: cold gets backups and must be started; warm copies each order and waits; active sells too"`
+	Sync     bool          `default:"false" draw:"true false" help:"an order is acknowledged when both regions have stored it"`
+	Backup   time.Duration `default:"30s" draw:"500ms 2s" min:"100ms" help:"with prepared=cold: time between two backups"`
+	Starts   time.Duration `default:"1m" draw:"0s 1s" min:"0s" help:"with prepared=cold: time to start the servers of a region and load the backup"`
+	TTL      time.Duration `default:"30s" draw:"200ms 1s" min:"0s" help:"how long customers use an answer of dns"`
+	Silence  time.Duration `default:"10s" draw:"1s 2s" min:"1s" help:"silence after which dns takes a region for lost"`
+	Lease    time.Duration `default:"5s" draw:"500ms 1s" min:"500ms" help:"how long a region may sell without hearing from dns"`
 	Pieces   int           `default:"10000" min:"1" help:"stock of each product"`
-	Distance time.Duration `default:"40ms" min:"0s" help:"time that a message needs from one region to the other"`
+	Distance time.Duration `default:"40ms" draw:"5ms 40ms" min:"0s" help:"time that a message needs from one region to the other"`
 	Work     time.Duration `default:"200us" min:"0s" help:"CPU time of a region per request"`
-	Fsync    time.Duration `default:"1ms" min:"1us" help:"how long an fsync takes"`
-	Timeout  time.Duration `default:"1s" min:"1ms" help:"how long nodes and customers wait for an answer"`
+	Fsync    time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
+	Timeout  time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long nodes and customers wait for an answer"`
 }
 
 // mutants break the rules of the protocol.
