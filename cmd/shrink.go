@@ -49,6 +49,9 @@ The tests of a system run the files in its package first, so the failure becomes
 			if config.Runs < 1 {
 				return fmt.Errorf("--runs %d: expected 1 or more", config.Runs)
 			}
+			if !c.Flags().Changed("runs") {
+				config.Runs = 0
+			}
 			if ext := textfile.Ext(file); file != "" && ext != ".yaml" && ext != ".yml" {
 				return fmt.Errorf("--output %s: expected a name that ends in .yaml", file)
 			}
@@ -62,7 +65,7 @@ The tests of a system run the files in its package first, so the failure becomes
 	s.registerSeed(c)
 	s.registerChanges(c)
 	c.Flags().StringVar(&config.Check, "check", "", "`NAME` the check that must still fail, or crashed or stuck (default: the first that fails)")
-	c.Flags().IntVar(&config.Runs, "runs", shrink.DefaultRuns, "`N` the maximum number of runs")
+	c.Flags().IntVar(&config.Runs, "runs", shrink.DefaultRuns, "`N` the maximum number of runs; without this flag, many faults get more")
 	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` where to write the result (default: a new file in "+savedIn+")")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the result as JSON")
 	return c
@@ -160,7 +163,7 @@ func printShrunk(c *cobra.Command, config shrink.Config, r *shrink.Result, asJSO
 	case c.Context().Err() != nil:
 		fmt.Fprintf(out, "  interrupted: a smaller run may exist\n")
 	case !r.Whole:
-		fmt.Fprintf(out, "  stopped after --runs %d: a smaller run may exist\n", config.Runs)
+		fmt.Fprintf(out, "  stopped after --runs %d: a smaller run may exist\n", r.Runs)
 	}
 	fmt.Fprintln(out)
 	if err := report.WriteText(out); err != nil {

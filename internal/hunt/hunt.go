@@ -59,22 +59,18 @@ func (a actions) String() string {
 
 // hunt searches without the knobs that the mutant declares. A seed that also fails without the mutant does not count.
 func (h *hunter) hunt(storm *scenarios.Scenario, mutant string, counts *actions) (result, error) {
-	s, system := *storm, *storm.System
-	s.System, system.Mutants = &system, slices.Clone(system.Mutants)
-	for i := range system.Mutants {
-		system.Mutants[i].Knobs = nil
-	}
+	s := withoutMutantKnobs(storm)
 	var res result
 	for seed := h.from; res.spent < h.limit && len(res.found) < h.finds; seed++ {
 		began := h.clock()
-		check, err := failure(&s, scenarios.Options{Seed: seed, Mutant: mutant}, counts)
+		check, err := failure(s, scenarios.Options{Seed: seed, Mutant: mutant}, counts)
 		if err != nil {
 			return res, err
 		}
 		if res.spent += h.clock() - began; check == "" {
 			continue
 		}
-		switch control, err := failure(&s, scenarios.Options{Seed: seed}, new(actions)); {
+		switch control, err := failure(s, scenarios.Options{Seed: seed}, new(actions)); {
 		case err != nil:
 			return res, err
 		case control != "":
@@ -84,6 +80,15 @@ func (h *hunter) hunt(storm *scenarios.Scenario, mutant string, counts *actions)
 		}
 	}
 	return res, nil
+}
+
+func withoutMutantKnobs(storm *scenarios.Scenario) *scenarios.Scenario {
+	s, system := *storm, *storm.System
+	s.System, system.Mutants = &system, slices.Clone(system.Mutants)
+	for i := range system.Mutants {
+		system.Mutants[i].Knobs = nil
+	}
+	return &s
 }
 
 // failure returns the check of the scenario that a run violates, its outcome if it crashed or hung, or "".

@@ -30,6 +30,14 @@ func TestTableHasARowForEachMutant(t *testing.T) {
 	}
 }
 
+func TestTableOfShrunkFailures(t *testing.T) {
+	var out strings.Builder
+	err := counting().writeShrunk(&out, []string{"echo/unsynced"})
+	if err != nil || !strings.Contains(out.String(), "| no failure |\n\n1 of 1 failures shrink") {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+}
+
 func TestFailureWithoutTheMutantDoesNotCount(t *testing.T) {
 	storm, err := echo.System.Scenario("storm")
 	if err != nil {

@@ -5,6 +5,7 @@
 //	go run ./internal/hunt [flags] [SYSTEM | SYSTEM/MUTANT]...
 //
 // It prints the table of docs/track-record.md, a row at a time. Without arguments it measures all systems.
+// With -shrink it measures the shrinker, for docs/14-shrinking.md.
 package main
 
 import (
@@ -34,13 +35,18 @@ func main() {
 	flag.Uint64Var(&t.from, "from", uint64(time.Now().Unix()), "the first seed; the default is the clock, so seeds are fresh")
 	flag.StringVar(&t.against, "against", "", "also measure the storm files of this git commit")
 	flag.BoolVar(&t.clients, "clients", true, "also measure with only the checks that clients can make")
+	shrinks := flag.Bool("shrink", false, "measure how small the first failure of each mutant becomes")
 	flag.Parse()
 	if t.limit <= 0 || t.finds <= 0 {
 		log.Fatal("-cpu and -finds must be positive")
 	}
 	runtime.GOMAXPROCS(1) // idle threads would add to the CPU time
 	debug.SetGCPercent(800)
-	if err := t.write(os.Stdout, flag.Args()); err != nil {
+	write := t.write
+	if *shrinks {
+		write = t.writeShrunk
+	}
+	if err := write(os.Stdout, flag.Args()); err != nil {
 		log.Fatal(err)
 	}
 }

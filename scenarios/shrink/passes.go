@@ -12,10 +12,26 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// shrink repeats all steps until none helps.
+// shrink thins a long schedule first, and a short one only if the other steps leave too much.
 func (s *search) shrink() {
 	s.try(s.only(s.best.scenario))
+	if s.best.namesEvents() {
+		s.edit(func(c *scenarios.Scenario) { c.Faults = s.best.withoutEvents() })
+	}
 	s.earliestSeed()
+	long := s.storm != nil || s.best.size.Faults > manyFaults
+	if !long {
+		s.reduce()
+	}
+	if long || !s.best.isReadable() {
+		s.thin()
+		s.reduce()
+	}
+	s.roundTimes()
+}
+
+// reduce repeats all steps until none helps.
+func (s *search) reduce() {
 	for first := true; !s.exhausted(); first = false {
 		before := s.best.scenario
 		again := s.try
@@ -48,7 +64,6 @@ func (s *search) shrink() {
 			break
 		}
 	}
-	s.roundTimes()
 }
 
 // earliestSeed chooses the seed that fails first, so that later runs are short.
@@ -108,15 +123,17 @@ func (s *search) end() {
 	const grid = 100 * time.Millisecond
 	c := s.best.scenario
 	at := s.best.failedAt.Truncate(grid) + grid
-	if at < c.Run+c.Settle && s.edit(func(c *scenarios.Scenario) { cutAt(c, at, 0) }) {
-		return
+	if !s.needsSettle() {
+		if at < c.Run+c.Settle && s.edit(func(c *scenarios.Scenario) { cutAt(c, at, 0) }) {
+			return
+		}
+		s.edit(func(c *scenarios.Scenario) { cutAt(c, c.Run, 0) })
 	}
-	s.edit(func(c *scenarios.Scenario) { cutAt(c, c.Run, 0) })
 	least(c.Run, func(d time.Duration) bool {
 		return s.edit(func(c *scenarios.Scenario) { cutAt(c, d, c.Settle) })
 	})
 	least(s.best.scenario.Settle, func(d time.Duration) bool {
-		return s.edit(func(c *scenarios.Scenario) { c.Settle = d })
+		return !s.needsSettle() && s.edit(func(c *scenarios.Scenario) { c.Settle = d })
 	})
 }
 

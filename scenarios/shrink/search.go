@@ -19,6 +19,15 @@ type search struct {
 	runs   int
 	best   found
 	seen   map[string]bool // candidates that have been run, as YAML
+
+	events  uint64 // of all runs
+	extends bool   // the user set no limit, so thinning gets runs of its own
+	aside   *found // the smallest run, while the thinner tries another beginning
+
+	// Of the first run:
+	storm    *scenarios.Scenario // with its drawn world, if it has a dense storm
+	length   time.Duration
+	promised bool // see isPromised
 }
 
 // found is a run that fails.
@@ -29,7 +38,8 @@ type found struct {
 	log      []faults.LogEntry
 	reason   string
 	status   sim.Status
-	failedAt time.Duration // when the failure was certain
+	failedAt time.Duration      // when the failure was certain
+	messages map[uint64]message // that its faults name
 }
 
 // begin executes the first run.
@@ -42,13 +52,18 @@ func (s *search) begin() (Size, error) {
 	}
 	defer run.Close()
 	saved := run.Saved()
+	messages := watchMessages(run.World, saved.Faults)
 	report := s.execute(run)
 	if err := s.ctx.Err(); err != nil {
 		return Size{}, err
 	}
 	s.target = cmp.Or(s.c.Check, blamed(report))
+	s.length, s.promised = saved.Run, s.isPromised(run)
+	if storm := run.Scenario.Storm; storm != nil && storm.Dense {
+		s.storm = run.Scenario
+	}
 	if s.c.Check == "" && s.target != "" || fails(report, s.target) {
-		s.accept(saved, run, report)
+		s.accept(saved, run, report, messages)
 		return s.best.size, nil
 	}
 	// Another check may have ended the run before the required one could fail.
@@ -70,7 +85,9 @@ func (s *search) only(of *scenarios.Scenario) *scenarios.Scenario {
 
 func (s *search) execute(run *scenarios.Run) *scenarios.Report {
 	s.runs++
-	return run.Execute(func() bool { return s.ctx.Err() != nil })
+	report := run.Execute(func() bool { return s.ctx.Err() != nil })
+	s.events += report.Events
+	return report
 }
 
 // exhausted reports whether the search must end.
@@ -92,15 +109,27 @@ func (s *search) try(c *scenarios.Scenario) bool {
 		return false
 	}
 	defer run.Close()
+	if s.promised && !s.isPromised(run) {
+		return false
+	}
+	messages := watchMessages(run.World, c.Faults)
 	report := s.execute(run)
 	ok := s.ctx.Err() == nil && fails(report, s.target)
 	if ok {
-		s.accept(c, run, report)
+		s.accept(c, run, report, messages)
+	}
+	s.showProgress()
+	return ok
+}
+
+func (s *search) showProgress() {
+	smallest := &s.best
+	if s.aside != nil && s.aside.smaller(smallest) {
+		smallest = s.aside
 	}
 	if s.c.Progress != nil {
-		s.c.Progress(Progress{Runs: s.runs, Most: s.c.Runs, Best: s.best.size})
+		s.c.Progress(Progress{Runs: s.runs, Most: s.c.Runs, Best: smallest.size})
 	}
-	return ok
 }
 
 // trySeeds tries a candidate with its own seed, and then with others.
@@ -121,11 +150,12 @@ func (s *search) trySeeds(c *scenarios.Scenario) bool {
 	return false
 }
 
-func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.Report) {
+func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.Report, messages map[uint64]message) {
 	log := slices.Clone(run.Faults.Log())
 	s.seen[string(c.YAML())] = true
 	s.best = found{
 		scenario: c, saved: run.Saved(), log: log, reason: r.Reason, status: r.Outcome(), failedAt: failedAt(r, s.target),
+		messages: messages,
 	}
 	s.best.size = Size{
 		Faults: len(c.Faults), Acts: acts(log), Nodes: c.Nodes, Clients: c.Workload.Clients, Keys: c.Workload.Keys,

@@ -15,6 +15,9 @@
 // With fewer servers or clients, the same seed gives another run, in which the bug may stay
 // hidden. So shrink also tries a few other seeds.
 //
+// A dense storm has too many faults for these steps, so a random search thins it first. That search also
+// replaces faults that name events, such as "hold message 8112", by faults on links.
+//
 // The result depends only on the scenario and the options. It is small, but not always the
 // smallest possible.
 package shrink
@@ -27,6 +30,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/assertion"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -50,7 +54,7 @@ type Config struct {
 	Options  scenarios.Options // the seed, mutant, knobs and faults; others are ignored
 
 	Check string // that must still fail, or [Crashed] or [Stuck]; "" is the first that fails
-	Runs  int    // maximum number of runs; 0 is DefaultRuns
+	Runs  int    // maximum number of runs; 0 is DefaultRuns, and more to thin many faults
 	Seeds int    // number of other seeds to try, from 1 on; 0 is DefaultSeeds, -1 is none
 
 	// Progress is called after every run. It can be nil.
@@ -111,7 +115,8 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if c.Runs < 0 || c.Seeds < -1 {
 		return nil, fmt.Errorf("%d runs and %d seeds, expected no negative number", c.Runs, c.Seeds)
 	}
-	if c.Runs == 0 {
+	extends := c.Runs == 0
+	if extends {
 		c.Runs = DefaultRuns
 	}
 	if c.Seeds == 0 {
@@ -120,7 +125,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := knownCheck(c.Scenario, c.Check); err != nil {
 		return nil, err
 	}
-	s := &search{ctx: ctx, c: c, seen: map[string]bool{}}
+	s := &search{ctx: ctx, c: c, seen: map[string]bool{}, extends: extends}
 	before, err := s.begin()
 	if err != nil {
 		return nil, err
@@ -131,6 +136,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 		Before: before, After: s.best.size, Runs: s.runs, Whole: !s.exhausted(),
 	}
 	r.name(c.Scenario, c.Options, s.best.status)
+	if s.best.namesEvents() {
+		r.Scenario.Shows += " It still names messages by number, which any change of the system can move."
+	}
 	return r, nil
 }
 
@@ -141,7 +149,8 @@ func (r *Result) name(from *scenarios.Scenario, o scenarios.Options, status sim.
 	s.Tags = nil
 	s.Name = s.Mutant
 	if s.Mutant == "" {
-		s.Name = fmt.Sprintf("%s-%s-seed%d", from.Name, r.Check, o.Seed)
+		check, _, _ := strings.Cut(r.Check, " ") // the claim of an assertion is no name for a file
+		s.Name = fmt.Sprintf("%s-%s-seed%d", from.Name, check, o.Seed)
 	}
 	if s.System.HasCheck(r.Check) {
 		s.Check = r.Check
@@ -154,7 +163,7 @@ func (r *Result) name(from *scenarios.Scenario, o scenarios.Options, status sim.
 }
 
 func knownCheck(s *scenarios.Scenario, check string) error {
-	if check == "" || check == Crashed || check == Stuck {
+	if check == "" || check == Crashed || check == Stuck || assertion.IsAlways(check) {
 		return nil
 	}
 	for _, name := range s.Checks {

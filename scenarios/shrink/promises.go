@@ -1,0 +1,24 @@
+package shrink
+
+import (
+	"slices"
+
+	"github.com/orrery-sim/orrery/scenarios"
+)
+
+// A correct system also fails if it gets no time to recover, or settings for which it promises nothing. Such a
+// candidate would still fail after the fix.
+
+// needsSettle reports whether the failing check judges the state after the recovery.
+func (s *search) needsSettle() bool {
+	checks := slices.Concat(scenarios.Common, s.c.Scenario.System.Checks)
+	return s.target == Stuck || s.target == "progress" ||
+		slices.ContainsFunc(checks, func(c scenarios.Check) bool { return c.Name == s.target && c.AtEnd })
+}
+
+// isPromised reports whether the system promises the failing check with the settings of a run.
+func (s *search) isPromised(run *scenarios.Run) bool {
+	return !slices.ContainsFunc(run.Scenario.System.Worlds.Promises, func(p scenarios.Promise) bool {
+		return p.Check == s.target && !p.Holds(run.Scenario, run.Cluster.Values)
+	})
+}
