@@ -20,10 +20,10 @@ services:
     write: [once, exponential 4ms, cache.write]
   cache: {is: cache, of: db, replicas: 2, timeout: 1100ms, ttl: 2s, lease-time: 1s, store-timeout: 1s, cache-timeout: 50ms, eject-for: 1s}
   db: {is: database, timeout: 1s, ack: semisync, retry: 250ms, ping: 150ms, down-after: 600ms}
-faults:
-  - "every 2500ms until 18s: pick (crash random 1 of app for 1500ms) or (crash random 1 of cache for 1s) or (crash db-primary for 1s) or (crash lb for 500ms) or (power-loss all for 300ms) or (isolate db-primary for 2s) or (pause random 1 for 2s) or (slow 20x random 1 of app for 2s)"
-  - "at 1s for 4s every 5s until 18s: pick loss 20% all or delay 20ms random 2 or jitter 30ms all or (partition app | cache) or (cut random 1 of app -> random 1 of cache) or (cut random 1 of app <-> db-primary) or (cut db-primary <-> db-replicas)"
-  - "at 2s for 3s every 4s until 18s: pick disk slow 30x db-primary or disk sync-error 10% db-primary or (disk torn-write 50% db-replicas and after 1s power-loss db-replicas for 300ms) or clock jump -3s random 2 of active"
+storm:
+  dense: true
+  budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 16KB/s, slow: 30x, clock-drift: 50000ppm, clock-jump: 5s, disk: all}
+  for: 100ms-2s
 checks: [end-to-end-durability, bounded-staleness, at-most-once, counts, one-primary-per-epoch, same-history, same-state, persistence, acknowledged-writes, fenced, convergence, progress]
-run: 20s
-settle: 8s
+run: 6s
+settle: 5s
