@@ -55,7 +55,7 @@ func (r *Run) brokenKeys() map[string]bool {
 	}
 	needed := 0
 	for luck := 1.0; luck > badLuck || needed < fewest; needed++ {
-		luck *= float64(bad) / float64(all)
+		luck = float64(luck*float64(bad)) / float64(all)
 	}
 	maps.DeleteFunc(failures, func(key string, n int) bool { return successes[key] > 0 || n < needed })
 	broken := map[string]bool{}
