@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry/spacetime"
@@ -55,7 +56,7 @@ func (r *runFiles) write(s *scenarios.Scenario, o scenarios.Options, rep *scenar
 		if textfile.Ext(r.history) == ".edn" {
 			write = checker.WriteEDN
 		}
-		err = writeFile(r.history, func(w io.Writer) error { return write(w, rep.History()) })
+		err = writeFile(r.history, func(w io.Writer) error { return write(escape.NewWriter(w), rep.History()) })
 	}
 	if r.picture != "" {
 		err = errors.Join(err, writeFile(r.picture, rep.WritePicture))
@@ -101,12 +102,12 @@ func (r *runFiles) draw(s *scenarios.Scenario, o scenarios.Options, rep *scenari
 	var err error
 	if r.spacetime != "" {
 		err = writeFile(r.spacetime, func(w io.Writer) error {
-			_, err := io.WriteString(w, recording.SVG(spacetime.Of(rep)))
+			_, err := io.WriteString(escape.NewWriter(w), recording.SVG(spacetime.Of(rep)))
 			return err
 		})
 	}
 	if r.shiviz != "" {
-		err = errors.Join(err, writeFile(r.shiviz, recording.WriteShiViz))
+		err = errors.Join(err, writeFile(r.shiviz, func(w io.Writer) error { return recording.WriteShiViz(escape.NewWriter(w)) }))
 	}
 	return err
 }

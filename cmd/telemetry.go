@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/telemetry"
@@ -248,7 +249,7 @@ func (p *pipeline) trace(ctx context.Context, t *telemetryFlags, r *scenarios.Ru
 		if p.file, p.err = createFile(t.file); p.err != nil {
 			return
 		}
-		s, err := traceFile(t.file, p.file, run)
+		s, err := traceFile(t.file, escape.NewWriter(p.file), run)
 		if err != nil {
 			p.err = err
 			return
