@@ -170,6 +170,9 @@ func (s *Server[E]) feed(p *sim.Proc, i int, term uint64, to string) {
 			if s.advance(i); has < r.Safe || slices.Contains(sh.InSync, to) {
 				continue
 			}
+			if !sh.has(to) {
+				return // the master has removed it meanwhile, so no write may wait for it
+			}
 			r.joined[to] = sh.Version
 		case !s.needs(i, to):
 			p.Sleep(s.config.Beat)
