@@ -140,12 +140,15 @@ func (r *Run) open(p *sim.Proc, g *Client) {
 
 // finish calls the last operation on every key. It gives up after a few timeouts.
 func (r *Run) finish(p *sim.Proc, g *Client) {
-	if r.kind.Last == "" || g.number != 0 {
+	if g.number != 0 {
 		return
 	}
 	const patience, most = 5, 100
 	if r.kind.Quiet > 0 {
 		p.Sleep(r.kind.Quiet)
+	}
+	if r.kind.Last == "" {
+		return
 	}
 	session := r.connect(p)
 	failures := 0

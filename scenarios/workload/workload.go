@@ -52,6 +52,7 @@ type Kind struct {
 	// Last is the operation that the first client does on each key at the end, if any.
 	Last string
 	// Quiet is the time before it in which no client does anything, so that copies can become equal.
+	// Without Last, it comes before the end of the run.
 	Quiet time.Duration
 	// Keys are the names of the keys, if the scenario cannot choose them, such as those of servers.
 	Keys []string
