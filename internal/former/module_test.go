@@ -12,7 +12,8 @@ import (
 )
 
 // TestCodeOfUsers runs the Go code that 89b856e gave its users in another module: the example of
-// its chapter 10, the output of orrery new, and two tests that its player saved.
+// its chapter 10, the output of orrery new, and two tests that its player saved. The folder 35ea562 has the
+// output of orrery new and a saved test of that release.
 func TestCodeOfUsers(t *testing.T) {
 	if !effort.All() {
 		t.Skip("it links several programs: only with ORRERY_TESTS=all")
@@ -34,6 +35,9 @@ func TestCodeOfUsers(t *testing.T) {
 		c := exec.Command("go", append([]string{"test", "-vet=off"}, args...)...)
 		c.Dir, c.Env = dir, append(os.Environ(), "GOPROXY=off")
 		return c.CombinedOutput()
+	}
+	if out, err := test("./35ea562/..."); err != nil {
+		t.Errorf("%v:\n%s", err, out)
 	}
 	if out, err := test("-skip=Example", "./counter", "./mine"); err != nil {
 		t.Errorf("%v:\n%s", err, out)
