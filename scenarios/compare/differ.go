@@ -44,6 +44,10 @@ func differences(list []Variant) ([]Difference, []*column) {
 		}
 	}
 	for _, k := range knobs {
+		given := func(v Variant) string { return cmp.Or(v.Options.Knobs[k.Name], v.Scenario.Knobs[k.Name]) }
+		if isDense(list[0]) && !slices.ContainsFunc(list, func(v Variant) bool { return given(v) != given(list[0]) }) {
+			continue // a value that one seed draws does not describe a column
+		}
 		add(Difference{k.Name, k.Help}, func(v *Variant) string {
 			if value := v.Options.Knobs[k.Name]; value != "" || several {
 				return value
@@ -72,6 +76,8 @@ func differences(list []Variant) ([]Difference, []*column) {
 	}
 	return varies, columns
 }
+
+func isDense(v Variant) bool { return v.Scenario.Storm != nil && v.Scenario.Storm.Dense }
 
 // setting is a difference with its value in each column. The one that changes least often comes first, so
 // that equal values stand side by side.

@@ -94,6 +94,8 @@ func (q *queue) table() *Table {
 	one := q.Variants[0].Scenario
 	if slices.ContainsFunc(q.Variants, func(v Variant) bool { return v.Scenario.Workload.Summary() != one.Workload.Summary() }) {
 		t.caveat = "The workloads differ, too."
+	} else if slices.ContainsFunc(q.Variants, isDense) {
+		t.caveat = "A dense storm can draw other faults and settings for each column."
 	}
 	t.setFormer(one)
 	t.rows = t.findRows()

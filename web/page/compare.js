@@ -31,7 +31,7 @@ export class Compare {
     this.table = h('div', { class: 'table' });
     this.curves = h('div', { class: 'charts' });
     $('compare').replaceChildren(h('h1', {}, 'What does ', pick, ' cost?'), h('p', { class: 'lead' }, `${setting.help[0].toUpperCase()}${setting.help.slice(1)}. `, 'Values: ', list),
-      this.sum, this.table, this.curves, h('p', { class: 'lead' }, `${scenario.shows} Every value runs with the same seeds, clients and faults.`));
+      this.sum, this.table, this.curves, h('p', { class: 'lead' }, `${scenario.shows} Every value runs with the same seeds.`));
     try {
       const { mutant, knobs, faults, run, seed } = ask;
       const draw = result => {
