@@ -159,6 +159,9 @@ func createSystem(name, pkg string, ours bool) error {
 	}
 	source := echo.System.Scenarios // with the Go files
 	err = fs.WalkDir(source, ".", func(file string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && strings.HasPrefix(file, "scenarios/") { // the files of an earlier release
+			return fs.SkipDir
+		}
 		if err != nil || d.IsDir() || file == "former.go" {
 			return err
 		}

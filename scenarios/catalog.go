@@ -202,7 +202,8 @@ func (s *System) Scenario(name string) (*Scenario, error) {
 	if s.Scenarios == nil {
 		return nil, fmt.Errorf("system %s has no scenarios", s.Name)
 	}
-	text, err := fs.ReadFile(s.Scenarios, "scenarios/"+name+".yaml")
+	file, inside := builtInFile(name)
+	text, err := fs.ReadFile(s.Scenarios, file)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) {
 		return nil, unknown(s.Name+" scenario", name, s.ScenarioNames())
 	}
@@ -213,9 +214,9 @@ func (s *System) Scenario(name string) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	if sc.Name != name {
+	if sc.Name != inside {
 		return nil, fmt.Errorf("%s: the scenario is named %q, expected the name of its file", sc.File, sc.Name)
 	}
-	sc.File, sc.Places = "", nil
+	sc.Name, sc.File, sc.Places = name, "", nil
 	return sc, nil
 }

@@ -33,7 +33,7 @@ func (r *reader) describe(n *yaml.Node, s *Scenario) (names []string) {
 	if base == nil {
 		return nil
 	}
-	s.describedBy = base.Fields
+	s.describedBy, s.describer = base.Fields, base
 	given := map[string]*yaml.Node{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if key := n.Content[i]; contains(base.Fields, key.Value) && given[key.Value] == nil {

@@ -95,6 +95,14 @@ func NewRun(s *Scenario, o Options) (*Run, error) {
 	if s.driven != nil {
 		return newDriven(s, o)
 	}
+	r, err := prepareRun(s, o)
+	if err != nil {
+		return s.formerRun(o, err)
+	}
+	return r, nil
+}
+
+func prepareRun(s *Scenario, o Options) (*Run, error) {
 	s = o.Extend(s)
 	if wrong := s.check(); wrong != nil {
 		return nil, joined(wrong)

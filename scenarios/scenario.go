@@ -53,6 +53,7 @@ type Scenario struct {
 
 	identity    runIdentity // of a saved run
 	describedBy []string    // the [System.Fields] of a described system
+	describer   *System     // the system that has read these fields
 	driven      *Driven     // nil unless the run drives itself
 
 	fixed []string     // the aspects of the world that a dense storm does not draw

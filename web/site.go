@@ -51,7 +51,7 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 	if err != nil {
 		return err
 	}
-	catalog := describe(record.Version(), list)
+	catalog := describe(record.Version(), withFormer(systems, list))
 	catalog.Build = fmt.Sprintf("%x", sha256.Sum256(engine))[:8]
 	if catalog.Recorded, err = writeRuns(dir, systems); err != nil {
 		return err

@@ -74,8 +74,21 @@ func (s Script) Do(at time.Duration, what string) (Script, error) {
 	if err != nil {
 		return s, err
 	}
+	before := s
 	s.Acts = append(slices.Clone(s.Acts), faults.Fault{When: faults.When{At: at}, Step: w})
+	if err := s.pinned().Check(); err == nil || before.pinned().Check() == nil {
+		return s, err
+	}
 	return s, s.Check()
+}
+
+// pinned returns the script with a scenario of one seed. That refuses a fault which does not fit, where a built-in
+// storm would turn to its file of an earlier release, and so change the past.
+func (s Script) pinned() Script {
+	single := *s.Scenario
+	single.Seed = new(s.Seed)
+	s.Scenario = &single
+	return s
 }
 
 // End ends what was done by hand, by its index, at a time.

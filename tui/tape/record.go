@@ -29,7 +29,7 @@ func (t *Tape) Again(s *scenarios.Scenario, o scenarios.Options, upTo uint64) (*
 }
 
 func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, upTo uint64) (*Tape, error) {
-	t := &Tape{scenario: s, length: o.Extend(s).Run + s.Settle, options: o, budget: budget, done: make(chan struct{})}
+	t := &Tape{scenario: s, options: o, budget: budget, done: make(chan struct{})}
 	rec := &recorder{tape: t}
 	ro := record.Options{Events: budget, Replay: t.replay, Instant: rec.instant}
 	if base != nil {
@@ -45,6 +45,12 @@ func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, u
 	run, err := scenarios.NewRun(s, o)
 	if err != nil {
 		return nil, err
+	}
+	s = run.Scenario
+	t.length, t.dense = s.Run+s.Settle, s.Storm != nil && s.Storm.Dense
+	if base != nil && base.dense != t.dense { // one of the runs uses the file of an earlier release, so they share no events
+		run.Close()
+		return start(t.scenario, t.options, budget, nil, 0)
 	}
 	go rec.execute(run)
 	return t, nil

@@ -2,6 +2,10 @@
 
 const VIEWS = ['story', 'compare', 'lesson'];
 const FORMAT = 1; // see docs/formats.md
+const FORMER = '-35ea562'; // ends the name of a scenario as it was when links had no format
+
+/** listed returns the scenarios of a system that a menu offers while it shows a run. */
+export const listed = (system, run) => system.scenarios.filter(s => s.name === run || !s.name.endsWith(FORMER));
 
 /** find returns a scenario with its system, or undefined. */
 export function find(catalog, name) {
@@ -39,8 +43,9 @@ export function parse(text, catalog, opening) {
     return { error: `This link has format ${q.get('format')}, and this Orrery reads up to format ${FORMAT}. Use a newer Orrery.` };
   }
   if (path && !VIEWS.includes(path)) problems.push(`There is no view ${path}.`);
-  const run = q.get('run');
+  let run = q.get('run');
   if (!run) return link;
+  if (!q.has('format') && find(catalog, run + FORMER)) run += FORMER;
   const known = find(catalog, run);
   if (!known) {
     problems.push(`There is no scenario ${run} here.`);

@@ -1,7 +1,7 @@
 // The text beside the picture: the scenario and its settings, what people have changed, and the story.
 import { $, h, visible } from './dom.js';
 import { Engine } from './engine.js';
-import { find, format, same, sound } from './link.js';
+import { find, format, listed, same, sound } from './link.js';
 
 const words = name => name.replaceAll('-', ' ');
 const title = name => words(name)[0].toUpperCase() + words(name).slice(1);
@@ -21,7 +21,7 @@ export class Story {
     this.ask = ask;
     const { system, scenario } = find(this.catalog, ask.run);
     const pick = h('select', { 'aria-label': 'Scenario', onchange: e => this.change({ run: e.target.value, seed: find(this.catalog, e.target.value).scenario.seed ?? '1' }) },
-      this.catalog.systems.map(s => h('optgroup', { label: s.name }, options(s.scenarios.map(x => [x.name, title(x.name.split('/')[1])]), ask.run))));
+      this.catalog.systems.map(s => h('optgroup', { label: s.name }, options(listed(s, ask.run).map(x => [x.name, title(x.name.split('/')[1])]), ask.run))));
     $('title').replaceChildren(this.alone ? title(scenario.name.split('/')[1]) : pick);
     $('shows').textContent = visible(scenario.shows ?? '');
     $('settings').replaceChildren(...this.alone ? this.#fixed() : this.#settings(system, scenario));

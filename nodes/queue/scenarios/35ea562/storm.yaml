@@ -1,0 +1,13 @@
+scenario: storm
+shows: Random crashes and partitions. No acknowledged event is lost, and each counts once.
+tags: [chaos testing, message queue, exactly-once]
+system: queue
+nodes: 5
+workload: {kind: events, clients: 5, keys: 20, every: 50ms}
+storm:
+  budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 16KB/s, slow: 20x, clock-drift: 50000ppm, clock-jump: 5s}
+  faults: 1-30
+  for: 100ms-4s
+run: 20s
+settle: 12s
+expect: ok

@@ -1,0 +1,70 @@
+package scenarios
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// This file keeps command lines and programs working that rely on the servers, knobs or length that a built-in
+// scenario had in an earlier release: see docs/upgrading.md.
+
+// formerRelease names the folder with the earlier files of a system, and ends their names: raft/storm-35ea562.
+const formerRelease = "35ea562"
+
+// builtInFile returns the path of a scenario in [System.Scenarios], and the name that the file must have inside.
+func builtInFile(name string) (file, inside string) {
+	if inside, ok := strings.CutSuffix(name, "-"+formerRelease); ok {
+		return "scenarios/" + formerRelease + "/" + inside + ".yaml", inside
+	}
+	return "scenarios/" + name + ".yaml", name
+}
+
+// former returns the earlier file of a built-in scenario, with the changes that a program has made to s. It returns
+// nil if there is no such file, or if s describes a single run.
+func (s *Scenario) former() *Scenario {
+	if s.File != "" || s.Seed != nil || s.drawn != nil {
+		return nil
+	}
+	system := cmp.Or(s.describer, s.System)
+	former, err := system.Scenario(s.Name + "-" + formerRelease)
+	if err != nil {
+		return nil
+	}
+	unchanged, err := system.Scenario(s.Name)
+	if err != nil {
+		return nil
+	}
+	knobs := former.Knobs
+	for name, value := range s.Knobs { // order-free: into a map
+		if value != unchanged.Knobs[name] {
+			knobs[name] = value
+		}
+	}
+	from, base, to := reflect.ValueOf(s).Elem(), reflect.ValueOf(unchanged).Elem(), reflect.ValueOf(former).Elem()
+	for i := range to.NumField() {
+		if to.Field(i).CanSet() && !reflect.DeepEqual(from.Field(i).Interface(), base.Field(i).Interface()) {
+			to.Field(i).Set(from.Field(i))
+		}
+	}
+	former.Name, former.Knobs, former.drawn = s.Name, knobs, []drawnValue{}
+	return former
+}
+
+// formerRun prepares a run that s has refused in the earlier file of s. If that fails too, it returns the refusal.
+func (s *Scenario) formerRun(o Options, refusal error) (*Run, error) {
+	former := s.former()
+	if former == nil {
+		return nil, refusal
+	}
+	reason, _, _ := strings.Cut(refusal.Error(), "\n")
+	note := fmt.Sprintf("this run uses %s-%s, because the present file does not fit: %s", s.FullName(), formerRelease, reason)
+	o.Notes = append(slices.Clone(o.Notes), note)
+	r, err := prepareRun(former, o)
+	if err != nil {
+		return nil, refusal
+	}
+	return r, nil
+}
