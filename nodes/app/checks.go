@@ -20,14 +20,14 @@ import (
 // mutants break the promises in doc.go.
 type mutants struct {
 	RetriesOnce     bool `breaks:"A1: a caller retries a request marked once although the first try may have had an effect" scenario:"double-payment" check:"at-most-once" seeds:"3"`
-	SessionBudgets  bool `breaks:"A2: each session has a retry budget of its own, so together they have no limit" scenario:"retry-budget" check:"retry-budget" seeds:"2"`
+	SessionBudgets  bool `breaks:"A2: each session has a retry budget of its own, so together they have no limit" scenario:"retry-budget" check:"retry-budget" seeds:"2" storm:"storm-policies"`
 	DrainIgnored    bool `breaks:"A3: a caller sends requests to a replica that is draining" scenario:"rollout" check:"in-rotation" seeds:"2"`
-	EjectedStays    bool `breaks:"A3: a caller sends requests to a replica that it has ejected" scenario:"gray-failure" check:"in-rotation" seeds:"3"`
-	ProbesIgnored   bool `breaks:"A4: a caller sends requests to a replica whose health checks fail" scenario:"server-crash" check:"no-dead-server" seeds:"2" knobs:"defaults.outlier=0"`
+	EjectedStays    bool `breaks:"A3: a caller sends requests to a replica that it has ejected" scenario:"gray-failure" check:"in-rotation" seeds:"3" storm:"storm-policies"`
+	ProbesIgnored   bool `breaks:"A4: a caller sends requests to a replica whose health checks fail" scenario:"server-crash" check:"no-dead-server" seeds:"2" knobs:"defaults.outlier=0" storm:"storm-policies"`
 	PanicIgnored    bool `breaks:"A3: if most replicas look unhealthy, a caller uses only the others" scenario:"ill-checks" check:"objectives" seeds:"2"`
 	FailuresLeak    bool `breaks:"A5: failed requests count as outstanding forever" scenario:"server-crash" check:"counts" seeds:"2"`
-	NeverReadmitted bool `breaks:"A6: an ejected replica never returns" scenario:"gray-failure" check:"readmission" seeds:"3"`
-	Unfair          bool `breaks:"A7: the first replica gets twice its share" scenario:"calm" check:"fair" seeds:"2" knobs:"defaults.balance=round-robin"`
+	NeverReadmitted bool `breaks:"A6: an ejected replica never returns" scenario:"gray-failure" check:"readmission" seeds:"3" storm:"storm-policies"`
+	Unfair          bool `breaks:"A7: the first replica gets twice its share" scenario:"calm" check:"fair" seeds:"2" knobs:"defaults.balance=round-robin" storm:"storm-policies"`
 	BoundIgnored    bool `breaks:"A8: requests for a hot key all go to one replica, even if it is full" scenario:"hot-key" check:"bounded-load" seeds:"2"`
 	QueueUnbounded  bool `breaks:"A9: a replica with a full queue accepts more requests" scenario:"overload" check:"queue-limit" seeds:"2"`
 

@@ -14,8 +14,8 @@ services:
   rows: {is: database}
   stock: {is: raft, replicas: 3}
 storm:
+  dense: true
   budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 16KB/s, slow: 100x, clock-drift: 50000ppm, clock-jump: 5s, disk: all}
-  faults: 1-12
-  for: 200ms-4s
-run: 12s
-settle: 6s
+  for: 100ms-2s
+run: 5s
+settle: 5s
