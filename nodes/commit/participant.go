@@ -75,7 +75,9 @@ func (s *server) replay(p *sim.Proc, e entry) {
 		if s.parts[e.ID] == nil {
 			s.parts[e.ID] = &part{writes: e.Writes, members: e.Members, voted: p.Elapsed(), recovered: true}
 			for _, w := range e.Writes {
-				s.locks[w.Key] = e.ID
+				if !s.ForgetsLocks {
+					s.locks[w.Key] = e.ID
+				}
 			}
 		}
 		s.parts[e.ID].phase = e.Phase
@@ -185,7 +187,7 @@ func (s *server) phase(p *sim.Proc, id ID) Phase {
 	t := s.parts[id]
 	presumed := s.Phases == 2 && id.Coordinator == s.name
 	switch {
-	case s.running[id]:
+	case s.running[id] && !s.AbortsUndecided:
 		return Executing
 	case s.ended[id] != 0:
 		return s.ended[id]

@@ -64,6 +64,8 @@ type mutants struct {
 	AbortsAlone      bool `breaks:"C1: a participant that has voted yes aborts when the coordinator is silent" scenario:"partitions" check:"atomic" seeds:"20"`
 	TellsEarly       bool `breaks:"C1: the coordinator announces the decision before it is on the disk" scenario:"crashes" check:"atomic" seeds:"50"`
 	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3" storm:"storm-crashes"`
+	ForgetsLocks     bool `breaks:"C2: a restarted participant does not lock the keys of its prepared transactions again" scenario:"crashes" check:"isolated" seeds:"10"`
+	AbortsUndecided  bool `breaks:"C1: recovery takes a transaction for aborted while its coordinator still collects votes" scenario:"storm" check:"atomic" seeds:"20"`
 }
 
 // counts become the measures of a run.

@@ -19,7 +19,9 @@ func (s *server) recover(p *sim.Proc) {
 	s.votes = map[uint64]Vote{}
 	s.journal = kit.OpenJournal(p, "votes", func(v Vote) { s.votes[v.Index] = v })
 	for _, slot := range slices.Sorted(maps.Keys(s.votes)) {
-		s.learnBallot(p, s.votes[slot].Ballot) // a vote is also a promise
+		if !s.VoteIsNoPromise {
+			s.learnBallot(p, s.votes[slot].Ballot) // a vote is also a promise
+		}
 	}
 }
 
@@ -53,7 +55,9 @@ func (s *server) accept(p *sim.Proc, m Accept) Accepted {
 	if m.Ballot < s.Epoch && !s.AcceptsOldBallots {
 		return Accepted{s.Epoch}
 	}
-	s.learnBallot(p, s.accepts(p, m.Vote))
+	if ballot := s.accepts(p, m.Vote); !s.VoteIsNoPromise {
+		s.learnBallot(p, ballot)
+	}
 	if m.Index > s.Durable {
 		s.votes[m.Index] = m.Vote
 		s.journal.Append(m.Vote)

@@ -80,6 +80,7 @@ type mutants struct {
 	SkipsPhase1       bool `breaks:"P2: after a change of members, the leader asks the new acceptors without phase 1" scenario:"replaced-members" check:"one-value-per-slot" seeds:"50"`
 	ReusesBallot      bool `breaks:"P2: a server leads before its ballot is on its own disk, and uses it again after a crash" scenario:"slow-candidate" check:"one-value-per-slot" seeds:"20"`
 	SpareWaits        bool `breaks:"P6: only a leader can tell a spare that it has become an acceptor" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
+	VoteIsNoPromise   bool `breaks:"P2: a vote does not raise the promised ballot, so a value of an older ballot can replace it" scenario:"missed-ballot" check:"one-value-per-slot" seeds:"30"`
 }
 
 // counts become the measures of a run.

@@ -115,9 +115,13 @@ func (b *broker) putAside(p *sim.Proc, m deadLetter) error {
 // fetch returns events that all copies in sync have.
 func (b *broker) fetch(m Fetch) Batch {
 	r := b.Copies[m.Partition]
-	after := min(m.After, r.Safe)
-	b.counts.Lag = max(b.counts.Lag, r.Safe-after)
-	batch := Batch{Next: min(after+b.Batch, r.Safe)}
+	end := r.Safe
+	if b.ServesUnreplicated {
+		end = len(r.Entries)
+	}
+	after := min(m.After, end)
+	b.counts.Lag = max(b.counts.Lag, end-after)
+	batch := Batch{Next: min(after+b.Batch, end)}
 	for _, e := range r.Entries[after:batch.Next] {
 		batch.Events = append(batch.Events, e.Data.Event)
 	}

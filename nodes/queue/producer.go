@@ -42,6 +42,10 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		if !sim.NothingDone(err) {
 			outcome = record.OutcomeOf(err)
 		}
+		if s.Idempotent && s.RenumbersRetries {
+			s.last.Number++
+			request, s.sent[e] = numbered{e, s.last}, s.last
+		}
 		s.broker = s.names[s.random.IntN(len(s.names))]
 		p.Sleep(min(10*time.Millisecond, deadline-p.Elapsed()))
 	}

@@ -106,6 +106,8 @@ type mutants struct {
 	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once" storm:"storm-at-most-once"`
 	SpreadsKeys          bool `breaks:"Q4: events with the same key go to different partitions" scenario:"calm" check:"ordered" seeds:"3"`
 	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
+	ServesUnreplicated   bool `breaks:"Q2: consumers get events that some copies lack, and skip those that replace them" scenario:"storm" check:"processed" seeds:"60"`
+	RenumbersRetries     bool `breaks:"Q3: a producer sends an event again under a new sequence number" scenario:"storm" check:"once" seeds:"20"`
 }
 
 // counts become the measures of a run.

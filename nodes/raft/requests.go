@@ -127,6 +127,9 @@ func (s *server) readAsFollower(p *sim.Proc, m sim.Message, c kit.Command) {
 // read makes a read wait until it is safe.
 func (s *server) read(p *sim.Proc, m sim.Message, c kit.Command) {
 	r := read{request{m, c}, s.round + 1, max(s.hard.Commit, s.began)}
+	if s.ReadsOldCommit {
+		r.index = s.hard.Commit
+	}
 	left := s.lease - p.Elapsed()
 	if left > 0 {
 		r.round = 0
@@ -181,7 +184,7 @@ func (s *server) askAgain(p *sim.Proc) {
 // must see it only if the leader is new, or if the server was free to vote.
 func (s *server) confirm(p *sim.Proc, from string, h *Heartbeat) {
 	if h.Leader == s.id { // it is back
-		if s.round > s.confirmed && *h == *s.heartbeat {
+		if s.round > s.confirmed && (*h == *s.heartbeat || s.CountsOldHeartbeats && h.Term == s.heartbeat.Term) {
 			s.acks = append(s.acks, uint64(slices.Index(s.names, from)))
 			s.count(p)
 		}

@@ -86,6 +86,8 @@ type mutants struct {
 	ReadsWithoutQuorum      bool `breaks:"R1: answers reads without checking that it is still the leader" scenario:"minority-leader" check:"linearizable" seeds:"12" knobs:"check-quorum=false"`
 	ReadsBeforeApplied      bool `breaks:"R1: answers a read before it has applied all committed entries" scenario:"slow-disk" check:"linearizable" seeds:"4" knobs:"followers=forward"`
 	LostIsFailed            bool `breaks:"R1: reports a write as failed when its outcome is unknown" scenario:"partial-partition-off" check:"linearizable" seeds:"30"`
+	ReadsOldCommit          bool `breaks:"R1: a new leader answers reads before it has committed an entry of its term" scenario:"first-reads" check:"linearizable" seeds:"5"`
+	CountsOldHeartbeats     bool `breaks:"R1: late answers to earlier heartbeats confirm a new read" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
 }
 
 // cluster is the state that the servers and clients of a run share.

@@ -218,6 +218,9 @@ func (t *txn) commit(p *sim.Proc) error {
 		err = t.askAll(p, t.deadline, []Request{ending(record)})
 	}
 	if errors.Is(err, errRestart) { // an intent is missing, perhaps because another transaction has committed this one
+		if t.RepeatsCommitted {
+			return errRestart
+		}
 		record.Status = Aborted
 		var a Answer
 		if a, err = t.server.ask(p, t.deadline, ending(record)); err == nil && a.Record.Status == Aborted {

@@ -45,7 +45,7 @@ func (r *replica) grant(p *sim.Proc, index uint64, l Lease) {
 		return
 	}
 	r.Lease, r.Order = l, 0
-	if r.leased = l.Holder == r.name && !r.Old(index); r.leased {
+	if r.leased = l.Holder == r.name && (!r.Old(index) || r.ResumesLease); r.leased {
 		r.clock.last = max(r.clock.last, l.Begins)
 		r.reads, r.order, r.moveAt = map[string]lastRead{}, 0, p.Elapsed()+r.Move
 		r.Milestone(p, "gets the lease of "+r.span())

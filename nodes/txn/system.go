@@ -67,6 +67,8 @@ type mutants struct {
 	SkipsLostIntent    bool `breaks:"T1: a write builds on an older intent of its transaction, and hides that the one between them got lost" scenario:"lease-transfers" check:"isolated" seeds:"20"`
 	IgnoresUncertainty bool `breaks:"T2: a read ignores values that are newer than itself by less than max-offset" scenario:"clocks" check:"linearizable-keys" seeds:"5"`
 	IgnoresExpiry      bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
+	ResumesLease       bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
+	RepeatsCommitted   bool `breaks:"T1: a gateway that misses an intent starts again, although others may have committed the transaction" scenario:"overtaken-commit" check:"isolated" seeds:"20"`
 }
 
 // counts become the measures of a run.

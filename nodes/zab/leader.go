@@ -48,6 +48,9 @@ func (s *server) lead(p *sim.Proc) {
 	s.role = "leading"
 	s.Lead(p)
 	s.Milestone(p, fmt.Sprintf("becomes leader of epoch %d", t.epoch))
+	if s.CommitsInherited {
+		s.Apply(p, s.Length)
+	}
 	t.began = s.append(p, kit.Command{}).Index
 	for s.followed(p) && s.Epoch == t.epoch {
 		if s.newest > t.epoch && !s.RefusesWinner {
