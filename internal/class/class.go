@@ -157,7 +157,8 @@ func WriteMisses(out io.Writer, list []*Graded) {
 			if wrong := total - chosen[step.Right]; 2*wrong >= total {
 				chosen[step.Right] = -1
 				most := slices.Index(chosen, slices.Max(chosen))
-				fmt.Fprintf(out, "\n%s, question %d: %d of %d were wrong.\n  %s\n  %d said: %s\n", l.Lesson, i+1, wrong, total, step.Ask, chosen[most], step.Choices[most])
+				fmt.Fprintf(out, "\n%s, question %d: %d of %d were wrong.\n  %s\n  %d said: %s\n",
+					l.Lesson, i+1, wrong, total, step.Ask, chosen[most], step.Choices[most])
 			}
 		}
 	}

@@ -95,8 +95,9 @@ func TestShareOtherProgram(t *testing.T) {
 		t.Errorf("the second worker: %v", err)
 	}
 	first.leave(t.Context(), false)
-	if sum, err := Run(t.Context(), changed, config); err != nil || sum.Outcomes["old"] != 0 || !strings.Contains(notes.String(), "starting anew") {
-		t.Errorf("alone: %v, %+v, %s", err, sum, &notes)
+	anew, err := Run(t.Context(), changed, config)
+	if err != nil || anew.Outcomes["old"] != 0 || !strings.Contains(notes.String(), "starting anew") {
+		t.Errorf("alone: %v, %+v, %s", err, anew, &notes)
 	}
 	if sum, err := Run(t.Context(), old, config); err != nil || sum.Outcomes["old"] != 1 {
 		t.Errorf("the first program again: %v, %+v", err, sum)

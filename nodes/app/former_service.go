@@ -138,7 +138,7 @@ func measureService(r *scenarios.Run) []scenarios.Measure {
 	a := of(r.Cluster)
 	clients, servers := &a.services[formerBalancer].stats, a.services[formerServers]
 	sent, all := make([]int, len(servers.names)), 0
-	for _, c := range a.watch.callers {
+	for _, c := range a.callers {
 		for i, to := range c.pool.endpoints {
 			if c.deployed == servers {
 				sent[i] += to.sent

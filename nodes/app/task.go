@@ -93,7 +93,7 @@ func (t *task) queue(p *sim.Proc) error {
 		t.stats.Limited++
 		return ErrLimited
 	}
-	t.watch.queues(p, t.server)
+	t.queues(p, t.server)
 	t.inLine[t] = true
 	if t.isFull(p, t.Priority) {
 		t.decide(false)
@@ -121,20 +121,20 @@ func (t *task) decide(admit bool) {
 func (t *task) begin(p *sim.Proc) error {
 	delete(t.inLine, t)
 	if t.admission == turnedAway {
-		t.watch.rejects(p, t)
+		t.rejects(p, t)
 		t.stats.Shed++
 		return ErrOverloaded
 	}
 	t.entered = true
 	t.stats.waited += p.Elapsed() - t.arrived
-	if len(t.server.cancelled) > 0 && t.server.cancelled[Cancel{t.ID, t.Try}] {
+	if len(t.cancelled) > 0 && t.server.cancelled[Cancel{t.ID, t.Try}] {
 		return ErrCancelled
 	}
 	if t.late(p) {
 		t.stats.Expired++
 		return ErrTooLate
 	}
-	t.watch.begins(p, t)
+	t.begins(p, t)
 	t.instanced = t.takeInstance(p)
 	if found, err := t.lookUp(p); found || err != nil {
 		return err

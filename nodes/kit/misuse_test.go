@@ -19,7 +19,7 @@ func TestPreconditions(t *testing.T) {
 		"entry 10 is needed, but the log ends at 9": func() { log.Range(6, 10, 100) },
 		"entry 11 is needed":                        func() { log.Compact(12) },
 		"0 points per node":                         func() { Ring([]string{"n1"}, 0) },
-		"field epoch has no value":                  func() { Fields("role", "leader", "epoch") },
+		"field epoch has no value":                  func() { Fields("role", "leader", "epoch") }, //nolint:staticcheck // the misuse under test
 		"a Client needs Servers":                    func() { new(Client).Ask(nil, nil, time.Second) },
 		"needs a Rand":                              func() { (&Retry{pause: time.Second}).Wait(nil, nil, 0) },
 		"a Route needs servers":                     func() { NewRoute(nil, 0).Server() },

@@ -45,7 +45,7 @@ func (t *telling) outage(harm *trouble) {
 			o.stuck(n.Name)
 		}
 	}
-	if o.run.Time(o.calm) > scenarios.Gap { // else there is nothing to compare with
+	if o.run.Time(o.calm) > scenarios.Gap { // a comparison needs a calm time
 		o.requests()
 		o.peak()
 	}
