@@ -34,15 +34,15 @@ func (t *thinner) candidate() *scenarios.Scenario {
 	})
 }
 
-// excerpt returns a run with only the last faults of the best run. Before them, it keeps the latest fault of each
+// excerpt returns a run with only the last n faults of the best run. Before them, it keeps the latest fault of each
 // target, because a restart sets the phase of a server's timers.
-func (t *thinner) excerpt() *scenarios.Scenario {
+func (t *thinner) excerpt(n int) *scenarios.Scenario {
 	return t.changed(func(c *scenarios.Scenario) {
 		c.Faults, c.Settle = t.best.withoutEvents(), t.shortSettle(c.Settle)
 		if len(c.Faults) == 0 {
 			return
 		}
-		first := len(c.Faults) - 1 - t.rand.IntN((len(c.Faults)+1)/2)
+		first := max(len(c.Faults)-n, 0)
 		at, hit := c.Faults[first].At, map[string]bool{}
 		for i := first - 1; i >= 0; i-- {
 			f := c.Faults[i]
@@ -51,9 +51,6 @@ func (t *thinner) excerpt() *scenarios.Scenario {
 				c.Faults = slices.Delete(c.Faults, i, i+1)
 			}
 			hit[a.Target.String()] = true
-		}
-		if t.seen[string(c.YAML())] { // with the same times and seed, messages have the same latencies
-			t.beginAt(c, c.Faults[0].At)
 		}
 	})
 }

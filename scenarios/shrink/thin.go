@@ -48,6 +48,7 @@ func (s *search) thin() {
 	t.replaceEvents()
 	t.trim()
 	t.dropBackwards()
+	t.dropBeginning()
 	first := s.best
 	for round := 0; !t.spent(); round++ {
 		before := s.runs
@@ -100,7 +101,9 @@ func (t *thinner) tryLeaps(events uint64) bool {
 	for try, end := 0, t.events+events; try < most && t.events < end && !t.spent(); try++ {
 		c := t.withoutCalm()
 		if t.best.size.Faults > manyFaults && (c == nil || t.rand.Bool(0.1)) {
-			c = t.excerpt()
+			if c = t.excerpt(1 + t.rand.IntN(t.best.size.Faults/2)); len(c.Faults) > 0 {
+				t.beginAt(c, c.Faults[0].At)
+			}
 		}
 		if c != nil && t.try(c) {
 			return true
@@ -117,6 +120,16 @@ func (t *thinner) dropBackwards() {
 		kept++
 		if t.edit(func(c *scenarios.Scenario) { c.Faults = slices.Delete(c.Faults, i, i+1) }) {
 			kept = 0
+		}
+	}
+}
+
+// dropBeginning keeps as few of the last faults as possible. They keep their times and the seed, which together
+// decide the latencies of messages.
+func (t *thinner) dropBeginning() {
+	for n := 1; n <= min(t.best.size.Faults/2, 2*manyFaults) && !t.spent(); n++ {
+		if t.try(t.excerpt(n)) {
+			return
 		}
 	}
 }
