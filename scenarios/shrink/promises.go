@@ -1,8 +1,10 @@
 package shrink
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -18,7 +20,9 @@ func (s *search) needsSettle() bool {
 
 // isPromised reports whether the system promises the failing check with the settings of a run.
 func (s *search) isPromised(run *scenarios.Run) bool {
-	return !slices.ContainsFunc(run.Scenario.System.Worlds.Promises, func(p scenarios.Promise) bool {
-		return p.Check == s.target && !p.Holds(run.Scenario, run.Cluster.Values)
+	c := *run.Scenario
+	c.Storm = cmp.Or(s.c.Scenario.Storm, new(faults.DefaultStorm)) // promises read its budget
+	return !slices.ContainsFunc(c.System.Worlds.Promises, func(p scenarios.Promise) bool {
+		return p.Check == s.target && !p.Holds(&c, run.Cluster.Values)
 	})
 }

@@ -105,8 +105,10 @@ func TestResultStaysWithinThePromises(t *testing.T) {
 	}
 	system := *fragile
 	system.Worlds.Promises = []scenarios.Promise{{
-		Check: "progress", If: "nodes > 1 and depth = 2",
-		Holds: func(s *scenarios.Scenario, v scenarios.Values) bool { return s.Nodes > 1 && v.Int("depth") == 2 },
+		Check: "progress", If: "nodes > 1 and depth = 2, without damage",
+		Holds: func(s *scenarios.Scenario, v scenarios.Values) bool {
+			return s.Nodes > 1 && v.Int("depth") == 2 && s.Storm.Budget.Damage == faults.NoServer
+		},
 	}}
 	s.System, s.Mutant, s.Checks = &system, "deaf", []string{"progress"}
 	if left := shrunk(t, s).Scenario; left.Nodes != 2 || left.Knobs["depth"] != "2" || left.Settle != s.Settle {
