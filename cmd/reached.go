@@ -38,7 +38,7 @@ func writeReached(out io.Writer, s *scenarios.Summary) {
 // strictSweep returns why a sweep fails with --strict, or nil.
 func strictSweep(s *scenarios.Summary) error {
 	if names := assertion.Unreached(s.Assertions); len(names) > 0 {
-		return fmt.Errorf("--strict: no seed reached the assertion %q", names[0])
+		return fmt.Errorf("--strict: no seed reached the assertion: %s", names[0])
 	}
 	return s.Strict()
 }

@@ -37,14 +37,16 @@ func TestShrink(t *testing.T) {
 	if code, again, _ = orrery("run", file); code != 0 || !strings.Contains(out, again) {
 		t.Errorf("without flags: exit code %d\n%s", code, again)
 	}
+	// The correct server answers later, so the crash prevents the only write.
 	code, again, _ = orrery("run", file, "--mutant", "none")
-	if code != 1 || !strings.Contains(again, "ok, but expected violated (linearizable)") || !strings.Contains(again, "--seed 2 --mutant none\n") {
+	if code != 2 || !strings.Contains(again, "unknown, but expected violated (linearizable)") || !strings.Contains(again, "--seed 2 --mutant none\n") {
 		t.Errorf("without its mutant: exit code %d\n%s", code, again)
 	}
-	if code, again, _ = orrery("run", file, "--seed", "1"); code != 1 || !strings.Contains(again, "seed 1, ") {
+	if code, again, _ = orrery("run", file, "--seed", "1"); code != 2 || !strings.Contains(again, "seed 1, ") {
 		t.Errorf("with another seed: exit code %d\n%s", code, again)
 	}
-	if code, again, _ = orrery("shrink", file, "--json", "-o", file); code != 0 {
+	input, file := file, filepath.Join(t.TempDir(), "smaller.yaml")
+	if code, again, _ = orrery("shrink", input, "--json", "-o", file); code != 0 {
 		t.Errorf("shrunk again: exit code %d", code)
 	}
 	var found struct {
