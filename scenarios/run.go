@@ -260,7 +260,16 @@ func (r *Run) drawStorm() {
 	c, _ := place(s, r.Options, r.Cluster.Values)
 	defer c.Close()
 	c.World.Run(calm)
-	r.storm = s.Storm.Draw(c.Cluster, s.Run)
+	storm := *s.Storm
+	if storm.Roles == nil {
+		storm.Roles = []string{} // nil would mean all
+		for _, role := range s.System.Roles {
+			if !role.OptIn {
+				storm.Roles = append(storm.Roles, role.Name)
+			}
+		}
+	}
+	r.storm = storm.Draw(c.Cluster, s.Run)
 }
 
 // Schedule returns all faults of the run, from the scenario, its storm and the options. A

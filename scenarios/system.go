@@ -103,6 +103,10 @@ type Role struct {
 	// Serves reports whether clients use such servers if the knobs have these values. A run in which
 	// none answered an operation then gets a note. It can be nil.
 	Serves func(v Values) bool
+
+	// OptIn keeps the role out of sparse storms that do not list it. Set it for a role that a system gets later,
+	// so that stored files keep their faults.
+	OptIn bool
 }
 
 // Command is something that an operator does with a system, such as adding a member. Faults use it, as in

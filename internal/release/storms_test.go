@@ -2,6 +2,8 @@ package release
 
 import (
 	"bytes"
+	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -44,6 +46,22 @@ func TestFormerStorms(t *testing.T) {
 	}
 	if fellBack == 0 {
 		t.Error("no storm needed its former file")
+	}
+}
+
+// TestStoredStorms expects the faults that 35ea562 drew for seed 1. A new role or family of faults must not change them.
+func TestStoredStorms(t *testing.T) {
+	var drawn map[string][]string
+	must(t, json.Unmarshal([]byte(read(t, stored+"35ea562/storms.json")), &drawn))
+	for name, want := range drawn {
+		s := load(t, name+"-35ea562")
+		var got []string
+		for _, f := range prepare(t, s, scenarios.Options{Seed: 1}).Schedule()[len(s.Faults):] {
+			got = append(got, f.String())
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s draws %q, expected %q", name, got, want)
+		}
 	}
 }
 

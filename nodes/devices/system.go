@@ -33,7 +33,9 @@ var System = &scenarios.System{
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
-		{Name: "city", Help: "the node with all devices", Find: func(c *scenarios.Cluster) []string { return []string{of(c).city} }},
+		{Name: "city", Help: "the node with all devices", OptIn: true, Find: func(c *scenarios.Cluster) []string {
+			return []string{of(c).city}
+		}},
 	},
 	Worlds:    worlds,
 	Scenarios: files,

@@ -38,7 +38,9 @@ var System = &scenarios.System{
 	},
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
-		{Name: "manager", Help: "the cloud", Find: func(c *scenarios.Cluster) []string { return []string{of(c).cloud} }},
+		{Name: "manager", Help: "the cloud", OptIn: true, Find: func(c *scenarios.Cluster) []string {
+			return []string{of(c).cloud}
+		}},
 	},
 	Worlds:    worlds,
 	Scenarios: files,

@@ -36,7 +36,9 @@ var System = &scenarios.System{
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
 		{Name: "selling", Help: "the regions that sell", Find: func(c *scenarios.Cluster) []string { return c.ByField("sells", "true") }},
-		{Name: "directory", Help: "the node dns", Find: func(c *scenarios.Cluster) []string { return []string{of(c).directory} }},
+		{Name: "directory", Help: "the node dns", OptIn: true, Find: func(c *scenarios.Cluster) []string {
+			return []string{of(c).directory}
+		}},
 	},
 	Commands: []scenarios.Command{{Name: "failback", Help: "moves the sales to this region without a loss", Run: func(c *scenarios.Cluster, p *sim.Proc) {
 		of(c).failback = p.Node().Name()
