@@ -20,6 +20,7 @@ type Groups struct {
 	patience time.Duration
 	machine  func(g *Group) Machine
 	groups   map[string]*Group
+	asked    map[string]bool // groups without a replica here, of which a candidate has asked for a vote
 	journal  *kit.Journal[change]
 	saved    int // number of changes since the journal was last compacted
 }
@@ -65,7 +66,7 @@ type GroupMessage struct {
 // OpenGroups recovers the logs of a server from its disk. The function machine returns an empty state for a new replica. A
 // replica campaigns after one to two times the patience without a leader.
 func OpenGroups(p *sim.Proc, names []string, self uint64, patience time.Duration, machine func(g *Group) Machine) *Groups {
-	s := &Groups{names: names, self: self, patience: patience, machine: machine, groups: map[string]*Group{}}
+	s := &Groups{names: names, self: self, patience: patience, machine: machine, groups: map[string]*Group{}, asked: map[string]bool{}}
 	s.journal = kit.OpenJournal(p, "journal", func(c change) { s.group(c.Group).replay(c.Record) })
 	for _, name := range s.sorted() {
 		s.groups[name].start(p)
@@ -95,14 +96,20 @@ func (s *Groups) Begin(p *sim.Proc, name string, m Members, state []byte) {
 	}
 }
 
-// Receive handles a message of another replica. The leader of a group can add a replica to it.
+// Receive handles a message of another replica. The leader of a group can add a replica to it. So can a candidate
+// that asks twice: the leader may have failed before it reached its new members, and nobody wins without their votes. The
+// first request often just comes before Begin.
 func (s *Groups) Receive(p *sim.Proc, m GroupMessage) {
 	g := s.groups[m.Group]
-	if g == nil && isFromLeader(m.Message) {
+	wantsVote := m.Type == pb.MsgPreVote || m.Type == pb.MsgVote
+	if g == nil && (isFromLeader(m.Message) || wantsVote && s.asked[m.Group]) {
 		g = s.group(m.Group)
 		g.start(p)
 	}
 	if g == nil {
+		if wantsVote {
+			s.asked[m.Group] = true
+		}
 		return
 	}
 	if isFromLeader(m.Message) && m.Term >= g.hard.Term {
