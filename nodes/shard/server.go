@@ -201,7 +201,9 @@ func (s *server) fill(p *sim.Proc) (missing int, err error) {
 				return missing, err
 			}
 			missing += n
-			p.Sleep(s.Pause)
+			if !s.sealed { // else clients wait for the end
+				p.Sleep(s.Pause)
+			}
 		}
 	}
 	return missing, nil
