@@ -24,7 +24,7 @@ var System = &scenarios.System{
 	Nodes:    3,
 	Knobs:    kit.Knobs[settings](),
 	Validate: sound,
-	Kinds: []workload.Kind{{Name: "events", Help: "producers send events", Next: func(c *workload.Client) workload.Op {
+	Kinds: []workload.Kind{{Name: "events", Help: "producers send events", Quiet: drain, Next: func(c *workload.Client) workload.Op {
 		return workload.Op{Name: "send", Key: c.Key(), Input: c.Unique()}
 	}}},
 	Checks: []scenarios.Check{
@@ -72,6 +72,9 @@ var System = &scenarios.System{
 }
 
 const databaseName = "db"
+
+// drain is the least time that consumers get for the last events.
+const drain = time.Second
 
 // settings are the knobs.
 type settings struct {
