@@ -38,9 +38,12 @@ type change struct {
 func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		s := &server{cluster: c, name: name, cells: map[string]Cell{}, hints: map[string]map[string]hint{}, down: map[string]time.Duration{}}
-		c.servers[name], s.random = s, p.Rand("delays")
+		s.random = p.Rand("delays")
+		if c.servers[name] == nil { // else the last process stands for the disk until the journal is replayed
+			c.servers[name] = s
+		}
 		s.journal = kit.OpenJournal(p, "journal", func(r change) { s.replay(p, r) })
-		s.durable = maps.Clone(s.cells)
+		c.servers[name], s.durable = s, maps.Clone(s.cells)
 		p.Show(func() []sim.Field { return kit.Fields("keys", len(s.cells), "hints", s.hinted()) })
 		p.Serve(s.serve)
 		if c.Handoff > 0 {
