@@ -127,7 +127,7 @@ func (t *task) begin(p *sim.Proc) error {
 	}
 	t.entered = true
 	t.stats.waited += p.Elapsed() - t.arrived
-	if len(t.cancelled) > 0 && t.server.cancelled[Cancel{t.ID, t.Try}] {
+	if len(t.cancelled) > 0 && t.cancelled[Cancel{t.ID, t.Try}] {
 		return ErrCancelled
 	}
 	if t.late(p) {
