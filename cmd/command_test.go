@@ -143,7 +143,7 @@ func TestList(t *testing.T) {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
 	for term, want := range map[string]string{
-		"thundering herd": "  stampede-leases ", "consistency": "  minority-leader ", "linearizability": "  lease-drift ", "stale reads": "  lease-drift ", "echo": "  restarts ",
+		"thundering herd": "  stampede-leases ", "consistency": "  minority-leader ", "linearizability": "  lease-drift ", "stale reads": "  lost-invalidation ", "echo": "  restarts ",
 	} {
 		for _, command := range []string{"list", "explain"} {
 			code, out, errs := orrery(append([]string{command}, strings.Fields(term)...)...)
