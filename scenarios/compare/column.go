@@ -130,14 +130,15 @@ func (c *column) add(s *sample) {
 func (c *column) finish() Column {
 	list := slices.SortedFunc(slices.Values(c.samples), func(a, b *sample) int { return cmp.Compare(a.result.Seed, b.result.Seed) })
 	done := Column{Values: c.values, Runs: len(list), Outcomes: map[string]int{}, Failed: map[string]int{}, Numbers: map[string]float64{}, samples: list}
-	count := map[string]int{}
+	count, failed := map[string]int{}, false
 	for _, s := range list {
 		done.Outcomes[s.result.Outcome]++
 		for _, check := range s.failed {
 			done.Failed[check]++
 		}
-		if done.Reproduce == "" && s.result.Outcome != sim.OK.String() {
-			done.Reproduce = s.command
+		untested := s.result.Outcome == scenarios.NotTested
+		if !failed && s.result.Outcome != sim.OK.String() && (done.Reproduce == "" || !untested) {
+			done.Reproduce, failed = s.command, !untested
 		}
 		for _, r := range s.rows {
 			if v := s.numbers[r.Name]; r.greatest {

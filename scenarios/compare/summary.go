@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -214,7 +213,7 @@ func (t *Table) always(row string, column int) bool {
 
 // verdictText says which column failed most often, and which check.
 func (t *Table) verdictText() string {
-	failures := func(i int) int { return t.Columns[i].Runs - t.Columns[i].Outcomes[sim.OK.String()] }
+	failures := func(i int) int { return t.Columns[i].failures() }
 	worst, best := 0, 0
 	for i := range t.Columns {
 		if failures(i) > failures(worst) {
@@ -239,6 +238,9 @@ func (t *Table) verdictText() string {
 	fewest := "none"
 	if n := failures(best); n > 0 {
 		fewest = strconv.Itoa(n)
+	}
+	if n := t.Columns[best].Outcomes[scenarios.NotTested]; n > 0 {
+		fewest += fmt.Sprintf(" (%d not tested)", n)
 	}
 	return fmt.Sprintf("%s failed with %d of %d seeds%s, %s with %s.", t.Label(worst), failures(worst), c.Runs, check, t.Label(best), fewest)
 }

@@ -28,6 +28,30 @@ func made(runs int, of func(column, run int) []rowValue) *Table {
 	return q.table()
 }
 
+func TestUntestedSeedsAreNoFailures(t *testing.T) {
+	q := &queue{Comparison: Comparison{Variants: make([]Variant, 2), From: 1, To: 3}, varies: []Difference{{Name: "run"}}}
+	for i, outcomes := range [][]string{{scenarios.NotTested, "violated", "violated"}, {"ok", scenarios.NotTested, "ok"}} {
+		q.Variants[i].Scenario = &scenarios.Scenario{System: &scenarios.System{}}
+		c := &column{values: []string{fmt.Sprint(i)}}
+		for n, outcome := range outcomes {
+			name := fmt.Sprintf("column %d seed %d", i, n+1)
+			c.add(&sample{result: scenarios.Seed{Seed: uint64(n + 1), Outcome: outcome}, hash: name, command: name})
+		}
+		q.columns = append(q.columns, c)
+	}
+	var text strings.Builder
+	if err := q.table().WriteText(&text, 200); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		"failed with 2 of 3 seeds", "with none (1 not tested)", "2 of 3 failed", "column 0 seed 2", "first seed that is not tested",
+	} {
+		if !strings.Contains(text.String(), want) {
+			t.Errorf("expected %q in:\n%s", want, &text)
+		}
+	}
+}
+
 type rowValue struct {
 	Row
 	value float64

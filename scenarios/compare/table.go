@@ -44,10 +44,15 @@ type Column struct {
 	Outcomes  map[string]int     `json:"outcomes"`                // number of runs
 	Failed    map[string]int     `json:"failed_checks,omitempty"` // number of runs
 	Numbers   map[string]float64 `json:"numbers"`                 // by row; times are in nanoseconds, shares from 0 to 1
-	Reproduce string             `json:"reproduce,omitempty"`     // repeats the lowest seed that did not end with ok
+	Reproduce string             `json:"reproduce,omitempty"`     // repeats the lowest seed that failed, else the lowest untested one
 	formerColumn
 
 	samples []*sample // sorted by seed
+}
+
+// failures counts the runs that failed. A run that was not tested neither passes nor fails.
+func (c *Column) failures() int {
+	return c.Runs - c.Outcomes[sim.OK.String()] - c.Outcomes[scenarios.NotTested]
 }
 
 // Seeds returns the results of all runs, sorted by seed.
@@ -208,7 +213,7 @@ func (c *Column) verdict() string {
 	case len(bad) == 1:
 		return fmt.Sprintf("%d of %d %s", c.Outcomes[bad[0]], c.Runs, bad[0])
 	}
-	return fmt.Sprintf("%d of %d failed", c.Runs-c.Outcomes[sim.OK.String()], c.Runs)
+	return fmt.Sprintf("%d of %d failed", c.failures(), c.Runs)
 }
 
 // WriteJSON writes everything as one JSON object.
@@ -374,9 +379,14 @@ func (t *Table) WriteText(out io.Writer, width int) error {
 		fmt.Fprintf(&b, "%-*s  %s\n", names, n.Name, strings.Join(lines, "\n"+strings.Repeat(" ", names+2)))
 	}
 	for i, c := range t.Columns {
-		if c.Reproduce != "" {
-			fmt.Fprintf(&b, "\nfirst seed that fails with %s:\n  %s\n", t.Label(i), c.Reproduce)
+		if c.Reproduce == "" {
+			continue
 		}
+		ending := "fails"
+		if c.failures() == 0 {
+			ending = "is not tested"
+		}
+		fmt.Fprintf(&b, "\nfirst seed that %s with %s:\n  %s\n", ending, t.Label(i), c.Reproduce)
 	}
 	_, err := io.WriteString(out, b.String())
 	return err
