@@ -75,6 +75,13 @@ func TestStory(t *testing.T) {
 	sit(t, "registers/stale-reads", 1, 160, 48).sees("a stale read.", "✗ linearizable").lacks("Fault:")
 }
 
+// TestStoryScrolls reaches the text below the last sentence in a small terminal.
+func TestStoryScrolls(t *testing.T) {
+	p := sit(t, "registers/stale-reads", 1, 60, 20).wait().keys("end").lacks("operations (")
+	p.keys("down").sees("operations (")
+	p.keys("up").lacks("operations (")
+}
+
 // TestTwoFutures crashes the leader in one future and cuts it off in the other.
 func TestTwoFutures(t *testing.T) {
 	p := sit(t, "registers/calm", 3, 160, 48).keys(":", "go to", "enter", "5s", "enter").sees("5.000s")

@@ -26,6 +26,8 @@ type Screen struct {
 	playing bool
 	told    map[*tape.Tape]*told // by the run that it is about
 
+	scroll int // lines by which ↓ has moved the text after the last sentence
+
 	rows []int // the sentence in each line that was drawn last, or -1
 	text place
 	bar  place
@@ -119,7 +121,10 @@ func (s *Screen) current() int {
 func (s *Screen) move(by int) {
 	s.playing = false
 	list, next := s.tell(s.run()).Sentences, s.current()+by
+	const lines = 4
 	switch {
+	case next >= len(list) || s.scroll > 0:
+		s.scroll = max(s.scroll+by*lines, 0)
 	case next < 0:
 		s.player.GoTo(0)
 	case next < len(list):
@@ -210,7 +215,13 @@ func (s *Screen) ask() {
 		if report == nil || about.asked {
 			continue
 		}
-		about.asked, about.harm = true, strings.Join(report.Harm(), " ")
+		about.asked = true
+		var result []string // the last sentence, if no failure ends the story
+		if out := report.Outcome(); out == sim.OK || out == sim.Unknown {
+			result = slices.Concat(report.Harm(), story.Evidence(report))
+		} else {
+			about.harm = strings.Join(report.Harm(), "\n")
+		}
 		s.player.Background(func(context.Context) func() {
 			found := story.Of(t.Run, report)
 			if found == nil {
@@ -219,10 +230,8 @@ func (s *Screen) ask() {
 			if len(found.Sentences) < 2 { // a single sentence tells less than the timeline
 				found.Sentences = story.Timeline(t.Run, report)
 			}
-			if out := report.Outcome(); out == sim.OK || out == sim.Unknown {
-				if text := strings.Join(story.Evidence(report), " "); text != "" {
-					found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
-				}
+			if text := strings.Join(result, "\n"); text != "" {
+				found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
 			}
 			return func() { about.Story = *found }
 		})
@@ -325,8 +334,13 @@ func (s *Screen) drawSentences(c *draw.Canvas) {
 	}
 	top := max(min(from-2, len(lines)-c.Height()), 0)
 	if to-c.Height() > top {
-		top = to - c.Height()
+		top = min(to-c.Height(), from)
 	}
+	if current < len(about.Sentences)-1 {
+		s.scroll = 0
+	}
+	s.scroll = min(s.scroll, max(len(lines)-c.Height()-top, 0))
+	top += s.scroll
 	s.rows = nil
 	for y, l := range lines[top:min(top+c.Height(), len(lines))] {
 		s.rows = append(s.rows, l.sentence)
