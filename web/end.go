@@ -244,8 +244,26 @@ func result(report *scenarios.Report) Sentence {
 	}
 	facts = append(facts, report.Harm()...)
 	if report.Outcome() == sim.OK {
-		facts = append(facts, story.Evidence(report)...)
+		facts = append(facts, evidence(report)...)
 	}
-	s.Why = cmp.Or(strings.Join(facts, " "), report.Reason)
+	s.Why = cmp.Or(strings.TrimSpace(strings.Join(facts, "\n")), report.Reason)
 	return s
+}
+
+// evidence lists the checks that were not tested and those that passed, one in each line.
+func evidence(report *scenarios.Report) []string {
+	var lines []string
+	group := func(title string, verdict checker.Verdict) {
+		if len(report.ChecksWith(verdict)) > 0 {
+			lines = append(lines, "", title)
+		}
+		for _, c := range report.Checks {
+			if c.Verdict == verdict {
+				lines = append(lines, fmt.Sprintf("• %s (%s)", c.Check, cmp.Or(c.Evidence, "chances not counted")))
+			}
+		}
+	}
+	group("Not tested:", checker.NotTested)
+	group("Passed:", checker.OK)
+	return lines
 }

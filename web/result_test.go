@@ -15,8 +15,8 @@ func TestResultNamesUntestedChecks(t *testing.T) {
 	}
 	for n, want := range []string{
 		"this run has no checks.",
-		"all checks passed. Passed: kept (3 writes).",
-		"1 check passed, 1 not tested. Not tested: fenced (no failover).",
+		"all checks passed. Passed:\n• kept (3 writes)",
+		"1 check passed, 1 not tested. Not tested:\n• fenced (no failover)\n\nPassed:",
 	} {
 		if s := result(&scenarios.Report{Checks: checks[:n]}); !strings.Contains(s.Text+" "+s.Why, want) {
 			t.Errorf("%q, %q, expected %q", s.Text, s.Why, want)
