@@ -48,7 +48,7 @@ type Group struct {
 	node    *etcd.RawNode
 	in      pb.Message // the message that the library reads
 	applied uint64
-	booted  uint64 // length of the log when the server started
+	booted  uint64 // length of the log when the server started, without entries that were replaced since
 	role    etcd.StateType
 	lead    uint64
 	work    sim.Cond
@@ -229,6 +229,9 @@ func (g *Group) run(p *sim.Proc) {
 			g.role, g.lead = soft.RaftState, soft.Lead
 		}
 		g.replay(r)
+		if len(rd.Entries) > 0 {
+			g.booted = min(g.booted, rd.Entries[0].GetIndex()-1)
+		}
 		early := g.Leads() // it writes its disk while the others write theirs (Ongaro, section 10.2.1)
 		if early {
 			g.send(p, rd.Messages)
