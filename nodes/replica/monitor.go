@@ -10,7 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// errVoted is the answer to a Renew if the monitor has voted in a newer epoch.
+// errVoted is the answer to a Renew if the monitor has voted in a newer epoch, or needs to.
 var errVoted = errors.New("the monitor has voted in a newer epoch")
 
 // monitor is the memory of one monitor. It pings the servers and tells them who is primary.
@@ -59,7 +59,7 @@ func (g *Group) monitor(name string) func(p *sim.Proc) {
 func (m *monitor) serve(p *sim.Proc, request sim.Message) (any, error) {
 	switch r := request.Body.(type) {
 	case Renew:
-		if r.Epoch < m.voted {
+		if r.Epoch < m.voted || r.Epoch < m.newest && m.isStalled(p) { // a further lease would prevent the next vote
 			return nil, errVoted
 		}
 		m.granted = max(m.granted, p.Elapsed()+m.Lease)
@@ -116,8 +116,12 @@ func (m *monitor) learn(p *sim.Proc, epoch uint64, primary string) {
 // suspects reports whether the primary is down, as far as this monitor can tell: it does not
 // answer, or a failover has begun and did not finish.
 func (m *monitor) suspects(p *sim.Proc) bool {
-	now := p.Elapsed()
-	return now-m.heard > m.DownAfter || m.newest > m.epoch && now-m.begun > 2*m.DownAfter
+	return p.Elapsed()-m.heard > m.DownAfter || m.isStalled(p)
+}
+
+// isStalled reports whether the newest epoch has been without a primary for too long.
+func (m *monitor) isStalled(p *sim.Proc) bool {
+	return m.newest > m.epoch && p.Elapsed()-m.begun > 2*m.DownAfter
 }
 
 // watch fails over when quorum monitors suspect the primary and a majority votes for this one.
