@@ -84,7 +84,7 @@ func faultTopic() topic {
 }
 
 func stormTopic() topic {
-	t := topic{name: "storms", about: "random faults within a budget; \"dense: true\" finds more. The seed chooses from these families"}
+	t := topic{name: "storms", about: "random faults within a budget; \"dense: true\" aims and combines them. The seed chooses from these families"}
 	for _, f := range faults.Families {
 		line := f.Doc
 		if f.Needs != "" {

@@ -57,7 +57,11 @@ func (w *watcher) Event(e *sim.Event) {
 	case sim.KindSend:
 		w.notify(occurrence{node: e.Node, peer: e.Peer, verb: sends, name: messageName(e.Body)})
 	case sim.KindDeliver:
-		w.notify(occurrence{node: e.Node, peer: e.Peer, verb: receives, name: messageName(e.Body)})
+		o := occurrence{node: e.Node, peer: e.Peer, verb: receives, name: messageName(e.Body)}
+		if w.storm != nil && e.Call != 0 && !e.Answer {
+			w.storm.noteRequest(o)
+		}
+		w.notify(o)
 	case sim.KindBoot:
 		w.notify(occurrence{node: e.Node, verb: boots})
 	case sim.KindSpanEnd:

@@ -18,8 +18,9 @@ type denseStorm struct {
 	plan  *Plan
 	known map[string]bool // the nodes that existed at the start: a saved run can name only these
 
-	allowed []*interruption // by the budget and the families
-	misses  int             // draws in a row that found nothing to affect
+	allowed  []*interruption // by the budget and the families
+	misses   int             // draws in a row that found nothing to affect
+	requests []string        // names of the calls between servers so far
 
 	// The seed draws these once.
 	interruptions []*interruption
@@ -29,6 +30,8 @@ type denseStorm struct {
 	longest       time.Duration // of an interruption
 	patience      int           // interruptions in a row without a successful operation, before the storm rests
 	background    []*Family     // of the sparse storm underneath
+	companions    []companion
+	inTurn        bool // an interruption begins only after the last has ended
 
 	aim
 	agenda []appointment // sorted by time
@@ -63,6 +66,9 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 	}
 	d.addRoleNodes()
 	d.drawCharacter()
+	if p.world.Rand("compound storm", now.String()).Bool(0.5) {
+		d.drawCompound()
+	}
 	d.interruptLater()
 	if len(d.interruptions) == 0 || d.rand.Bool(0.5) {
 		d.planBackground()
@@ -95,11 +101,7 @@ func (d *denseStorm) addRoleNodes() {
 
 // drawCharacter draws what distinguishes the storms of different seeds.
 func (d *denseStorm) drawCharacter() {
-	for i := range interruptions {
-		if x := &interruptions[i]; d.usesFamily(x.family) && x.allowed(d.drawer) {
-			d.allowed = append(d.allowed, x)
-		}
-	}
+	d.allowed = d.allowedOf(interruptions)
 	for n := sim.Pick(d.rand, []int{2, 4, 12}); n > 0 && len(d.allowed) > 0; n-- {
 		d.interruptions = append(d.interruptions, sim.Pick(d.rand, d.allowed))
 	}
@@ -112,6 +114,15 @@ func (d *denseStorm) drawCharacter() {
 		d.restUntil = now + (d.end-now)/8
 	}
 	d.aim = aim{salt: d.rand.Uint64(), oneIn: sim.Pick(d.rand, []uint64{1, 3, 8}), last: map[uint64]time.Duration{}}
+}
+
+func (d *denseStorm) allowedOf(kinds []interruption) (allowed []*interruption) {
+	for i := range kinds {
+		if x := &kinds[i]; d.usesFamily(x.family) && x.allowed(d.drawer) {
+			allowed = append(allowed, x)
+		}
+	}
+	return allowed
 }
 
 func (s *Storm) usesFamily(name string) bool {
@@ -167,6 +178,11 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 	if d.world.Now() < max(d.quietUntil, d.restUntil) || !slices.Contains(d.servers, o.node) || !d.world.Lookup(o.node).Up() {
 		return
 	}
+	if d.inTurn && len(d.roles) > 0 { // there are few turns, so most go to the server with the first role
+		if names := d.cluster.Role(d.roles[0]); len(names) > 0 && !slices.Contains(names, o.node) && d.rand.Bool(0.8) {
+			return
+		}
+	}
 	const tries = 3
 	for range tries {
 		x := sim.Pick(d.rand, d.interruptions)
@@ -183,8 +199,9 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 			when.For = d.logUniform(min(x.shortest, d.longest/10), d.longest/10)
 		}
 		if d.inject(Fault{When: when, Step: step}, uses) {
+			f := d.drawn[len(d.drawn)-1].fault
+			d.accompany(o, f)
 			if x.sequel != nil {
-				f := d.drawn[len(d.drawn)-1].fault
 				d.appoint(d.world.Now(), func() { x.sequel(d, o, f) })
 			}
 			if d.unanswered++; d.unanswered >= d.patience && d.hasServed {

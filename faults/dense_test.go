@@ -127,3 +127,22 @@ func TestDenseStormHitsNodesOfRoles(t *testing.T) {
 		}
 	}
 }
+
+func TestDenseStormFailsTwoDirectionsInTurn(t *testing.T) {
+	for seed := range uint64(40) {
+		c := inDenseStorm(t, seed, "down 1")
+		c.w.Run(denseLength)
+		for _, deaf := range c.plan.Drawn() {
+			links, node, _ := strings.Cut(deaf.Step.String(), " -> ")
+			mutes := func(f faults.Fault) bool {
+				outlasts := f.At + f.For - deaf.At - deaf.For
+				return strings.HasPrefix(f.Step.String(), "cut "+node+" ->") && f.At > deaf.At &&
+					outlasts > 49*time.Millisecond && outlasts <= 50*time.Millisecond
+			}
+			if strings.HasPrefix(links, "hold") && slices.ContainsFunc(c.plan.Drawn(), mutes) {
+				return
+			}
+		}
+	}
+	t.Error("no node got old messages while its own were still lost")
+}

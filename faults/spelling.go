@@ -25,6 +25,9 @@ func (p *Plan) watchSpelling(f Fault) {
 		if app, ok := applicationOf(p.cluster); ok && anyMatches(a.Word, app.Requests()) {
 			continue
 		}
+		if w := p.watcher; w != nil && w.storm != nil && slices.Contains(w.storm.requests, a.Word) {
+			continue // it was sent before the fault was added
+		}
 		s := &spelling{requestFilter{pattern: a.Word}, a.Name}
 		p.spellings = append(p.spellings, s)
 		var remove func()

@@ -47,7 +47,7 @@ var System = &scenarios.System{
 }
 
 type settings struct {
-	Reads         string        `default:"quorum" draw:"log quorum lease lease lease" choices:"log quorum lease local" help:"how reads are kept fresh: log and quorum ask a majority, lease relies on clocks, local can be stale"`
+	Reads         string        `default:"quorum" draw:"log quorum quorum lease lease" choices:"log quorum lease local" help:"how reads are kept fresh: log and quorum ask a majority, lease relies on clocks, local can be stale"`
 	Lease         time.Duration `default:"900ms" draw:"270ms 900ms" min:"1ms" help:"how long the leader answers reads alone; must be below election-min, with a margin for clock drift"`
 	Followers     string        `default:"redirect" draw:"redirect forward" choices:"redirect forward" help:"how a follower handles a request: it names the leader to the client, or forwards the request"`
 	ElectionMin   time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"shortest election timeout; a lower value speeds up failover, but causes needless elections"`

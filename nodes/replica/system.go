@@ -55,7 +55,7 @@ type settings struct {
 	Monitors   int           `default:"3" draw:"1 3 3" min:"1" max:"9" help:"number of monitors: m1, m2, ..."`
 	Quorum     int           `default:"2" draw:"1 2" min:"1" help:"number of monitors that must find the primary down before a failover starts"`
 	Ping       time.Duration `default:"200ms" min:"1ms" help:"interval between a monitor's pings to a server"`
-	DownAfter  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which a monitor finds a server down; a lower value causes needless failovers"`
+	DownAfter  time.Duration `default:"1s" draw:"300ms 500ms 1s" min:"10ms" help:"silence after which a monitor finds a server down; a lower value causes needless failovers"`
 	ByHand     time.Duration `default:"0s" min:"0s" help:"when the operator promotes a new primary, with failover=manual; 0s means never"`
 	Fencing    string        `default:"lease" choices:"none lease" help:"what stops a deposed primary: nothing (split brain), or a lease that monitors no longer renew"`
 	Lease      time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"how long a lease lasts; no new primary is elected before it expires"`

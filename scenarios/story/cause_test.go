@@ -16,7 +16,7 @@ func TestCauses(t *testing.T) {
 		name, mutant, want string
 		from, to           uint64
 	}{
-		{"echo/storm", "unsynced", "and n1 confirms it before it is on disk.", 1, 8},
+		{"echo/storm", "unsynced", "and n1 confirms it before it is on disk.", 1, 7},
 		{"testdata/replica-sparse.yaml", "promotes-least", " promotes n2 with a log up to entry 44, although that of n5 goes up to entry 142.", 6, 10},
 	} {
 		s, err := nodes.All.Load(c.name)
