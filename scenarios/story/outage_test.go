@@ -84,12 +84,16 @@ var outageClaims = []claim{
 		}) {
 			return false
 		}
-		if !slices.Contains(s.Nodes, e.Peer) || part[1] != strings.Join(s.Nodes, ", ") && !strings.HasSuffix(part[1], " and "+s.Nodes[len(s.Nodes)-1]) {
+		named := slices.Contains(s.Nodes, e.Peer) || part[2] == "cut off" && slices.Contains(s.Nodes, e.Node)
+		if !named || part[1] != strings.Join(s.Nodes, ", ") && !strings.HasSuffix(part[1], " and "+s.Nodes[len(s.Nodes)-1]) {
 			return false
 		}
 		view := r.At(s.Event)
 		state := view.States[view.Index(e.Peer)]
 		switch part[2] {
+		case "cut off":
+			a, b := view.Index(e.Node), view.Index(e.Peer)
+			return state.Up && view.Links[record.Pair{From: a, To: b}].Cuts+view.Links[record.Pair{From: b, To: a}].Cuts > 0
 		case "down":
 			return !state.Up
 		case "paused":
@@ -277,7 +281,7 @@ func mostGet(r *record.Run, report *scenarios.Report, at time.Duration, text str
 }
 
 // mostFailed reports whether an event of a kind is part of most of the operations that failed in the
-// outage at a time, or else in the longest one.
+// outage at a time, or else in the longest one. The operations that have missed an objective also count as such a group.
 func mostFailed(r *record.Run, report *scenarios.Report, at time.Duration, match func(e *sim.Event) bool) bool {
 	var longest scenarios.Period
 	for _, p := range report.Outages {
@@ -298,6 +302,15 @@ func mostFailed(r *record.Run, report *scenarios.Report, at time.Duration, match
 	hit := map[uint64]bool{}
 	for _, n := range events {
 		hit[r.Context(n).Root] = true
+	}
+	for _, c := range report.Checks {
+		missed := 0
+		for _, op := range c.Operations {
+			missed += map[bool]int{true: 1}[hit[op.CallEvent]]
+		}
+		if c.Check == "objectives" && 2*missed > len(c.Operations) {
+			return true
+		}
 	}
 	all, got := 0, 0
 	for _, op := range report.History().Ops {
@@ -459,4 +472,12 @@ func holds(r *record.Run, report *scenarios.Report, s scenarios.Sentence) bool {
 		}
 	}
 	return inTimeline(report, s) || isHeadline(r, s) || isVerdict(report, s) || isEvidence(report, s)
+}
+
+// Of two servers that cannot reach each other, the story blames the one that is alone.
+func TestCutOffIsTheLoneSide(t *testing.T) {
+	told := story.Of(recorded(t, "raft/late-heartbeats", scenarios.Options{Seed: 1})).String()
+	if want := "time out at n3, which is cut off"; !strings.Contains(told, want) {
+		t.Errorf("no sentence says %q:\n%s", want, told)
+	}
 }

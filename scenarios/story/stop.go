@@ -82,12 +82,24 @@ func (o *outage) stopOf(op *checker.Operation) (s stop) {
 			} else if next.Error == "" || next.Error == "timeout" {
 				s = o.silent(next.Node, next.Peer, next.StartEvent, next.EndEvent)
 			}
-			if s.why == cut && next.Node != root.Node {
+			if s.why == cut && next.Node != root.Node && o.cutLinks(next.Node, s.event) >= o.cutLinks(next.Peer, s.event) {
 				s.node = next.Node // a server that cannot reach others
 			}
 		}
 	}
 	return s
+}
+
+// cutLinks counts the links of a node that are cut at an event. Of two nodes, the one with more is the one that is cut off.
+func (o *outage) cutLinks(node string, event uint64) (n int) {
+	view := o.run.At(event)
+	i := view.Index(node)
+	for pair, link := range view.Links { // order-free: a count
+		if link.Cuts > 0 && (pair.From == i || pair.To == i) {
+			n++
+		}
+	}
+	return n
 }
 
 // slowest finds the longest wait of an operation that succeeded.
