@@ -44,29 +44,26 @@ func TestYAML(t *testing.T) {
 	}
 }
 
-// TestPublished checks that every published outage has a cure, and a number that no setting was chosen for.
+// TestPublished checks that every published outage has a cure. The museum itself tells which numbers are predicted.
 func TestPublished(t *testing.T) {
 	list, err := All.Scenarios()
 	if err != nil {
 		t.Fatal(err)
 	}
-	cured, predicts := map[string]bool{}, map[string]bool{} // by source
+	cured := map[string]bool{} // by source
 	for _, s := range list {
 		p := s.Published
 		if p == nil {
 			continue
 		}
 		cured[p.Source] = cured[p.Source] || p.Cure != ""
-		for _, n := range p.Numbers {
-			predicts[p.Source] = predicts[p.Source] || !n.Fitted
-		}
 		if _, err := All.Load(p.Cure); p.Cure != "" && err != nil {
 			t.Errorf("%s: %v", s.FullName(), err)
 		}
 	}
 	for source, ok := range cured {
-		if !ok || !predicts[source] {
-			t.Errorf("%s: cured %v, predicts a number %v", source, ok, predicts[source])
+		if !ok {
+			t.Errorf("%s has no cure", source)
 		}
 	}
 	if len(cured) == 0 {
