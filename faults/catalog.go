@@ -221,6 +221,16 @@ var Catalog = withForms([]Entry{
 		Undo: "the workers stop", resolve: checkWorkers, apply: stress, affects: work,
 	},
 	{
+		Name: "stall", Syntax: "stall <duration> <nodes>", Example: "at 5s for 5s: stall 100ms n1",
+		Doc:  "Lets goroutines of a compiled Go program wait up to this long at random locks, channels and atomic variables, so that others overtake them.",
+		Undo: "goroutines stall only as the knob stalls says", apply: stall, affects: stalls,
+	},
+	{
+		Name: "stall line", Syntax: "stall line <line> <duration> <nodes>", Example: "at 5s for 5s: stall line main.go:17 5ms n1",
+		Doc:  "Lets every goroutine of a compiled Go program wait this long at the locks, channels and atomic variables of this line.",
+		Undo: "goroutines pass the line at once", apply: stall, affects: stalls,
+	},
+	{
 		Name: "certificate-expiry", Syntax: "certificate-expiry <nodes>", Example: "at 5s for 5s: certificate-expiry n1",
 		Doc:  "Expires the node's certificate. Systems that check certificates reject the node; others ignore it.",
 		Undo: "the certificate is renewed", apply: expireCertificate, affects: certificates,
@@ -350,7 +360,7 @@ func (e *Entry) grammar() []part {
 			parts = append(parts, part{literal: word})
 		case isAmount:
 			parts = append(parts, part{isAmount: true, unit: unit})
-		case name == "requests", name == "command":
+		case name == "requests", name == "command", name == "line":
 			parts = append(parts, part{isWord: true})
 		default:
 			parts = append(parts, part{shape: shape(name)})

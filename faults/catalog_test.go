@@ -60,6 +60,8 @@ var samples = []struct {
 	{act: "slow 10x n1"},
 	{act: "cores 1 n1"},
 	{act: "stress 4 workers 80% n1"},
+	{act: "stall 20ms n1", hidden: true}, // only programs have goroutines
+	{act: "stall line main.go:17 5ms n1", hidden: true},
 	{act: "certificate-expiry n1"},
 	{act: "reseed 7", hidden: true}, // in this cluster, nothing happens by chance
 	{act: "do transfer-leadership n1"},

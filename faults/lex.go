@@ -53,6 +53,13 @@ func lex(line string) []token {
 	}
 	for i := 0; i < len(line); {
 		r, size := utf8.DecodeRuneInString(line[i:])
+		if start < 0 && len(tokens) > 0 && tokens[len(tokens)-1].text == "line" {
+			if place := sourceLine.FindString(line[i:]); place != "" {
+				tokens = append(tokens, token{place, col})
+				i, col = i+len(place), col+utf8.RuneCountInString(place)
+				continue
+			}
+		}
 		if n := markLen(line[i:]); n > 0 {
 			endWord(i)
 			tokens = append(tokens, token{line[i : i+n], col})

@@ -239,6 +239,9 @@ var genAction = rapid.Custom(func(t *rapid.T) faults.Action {
 		if word == "<requests>" || word == "<command>" {
 			a.Word = rapid.SampledFrom([]string{"*", "stock.count", "re?d"}).Draw(t, "requests")
 		}
+		if word == "<line>" {
+			a.Word = rapid.SampledFrom([]string{"main.go:1", "wal/log_é.go:207"}).Draw(t, "line")
+		}
 	}
 	switch {
 	case strings.HasPrefix(e.Name, "load"), strings.HasSuffix(e.Name, " message"), e.Name == "reseed":

@@ -127,7 +127,9 @@ func (p *parser) action() Step {
 			a.Amounts = append(a.Amounts, p.amountOf(e, part.unit))
 		case part.isWord:
 			t := p.peek()
-			if t.isName() {
+			if a.Name == "stall line" && !isSourceLine(t.text) {
+				p.fail(t, "expected a file and a line, such as main.go:17%s", found(t))
+			} else if t.isName() {
 				p.advance()
 			} else if a.Name == "do" {
 				p.fail(t, "expected a command such as transfer-leadership%s", found(t))

@@ -1,6 +1,7 @@
 package faults_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -29,7 +30,7 @@ func TestIdleFaults(t *testing.T) {
 		"wipe": true, "pause": true, "clock drift": true, "disk torn-write": true, // the example crashes the node
 	}
 	for _, e := range faults.Catalog {
-		if e.Instant || e.Name == "hold message" {
+		if e.Instant || e.Name == "hold message" || strings.HasPrefix(e.Name, "stall") { // only programs stall
 			continue
 		}
 		quiet := newQuiet(t, 1, 5)

@@ -188,6 +188,7 @@ func place(s *Scenario, o Options, values Values) (*Run, []problem) {
 	s.System.Place(r.Cluster)
 	r.Workload = workload.Start(w, s.Workload, s.System.kind(s.Workload.Kind), s.Run+s.Settle, r.connect)
 	r.Cluster.load = r.Workload.Surge
+	r.startStalls()
 	return r, r.label()
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -17,6 +18,9 @@ func (r *Run) Saved() *Scenario {
 	s.Knobs = o.settings(r.Scenario)
 	own := mutantKnobs(s.System, s.Mutant)
 	maps.DeleteFunc(s.Knobs, func(name, value string) bool { return own[name] == value })
+	if s.System.hasStalls() { // also if it is the default: see defaultStalls
+		s.Knobs[stalls.Knob] = r.Cluster.Values[stalls.Knob]
+	}
 	s.fixed, s.drawn = nil, nil
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm
 	return &s

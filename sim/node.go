@@ -52,6 +52,7 @@ type Node struct {
 	memory      int             // for calls; 0 if there is no limit
 	serving     map[uint64]bool // calls that it has not answered, if there was a limit when they arrived
 	impairments []*Impairment
+	stalls      []*Stall
 	repliesAt   int64  // time of the latest call that could get an injected error
 	replies     uint64 // number of such calls at that time
 	usage       [numUses]Usage

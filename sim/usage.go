@@ -23,6 +23,7 @@ const (
 	DatagramArrival   // of a message that could be duplicated or reordered
 	MissedArrival     // of a message while the node was down or paused
 	DriftedTimer      // a timer or timeout that was set while the clock had a drift
+	GoroutineStall    // see [Proc.Stalled]
 	numUses
 )
 

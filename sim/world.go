@@ -143,6 +143,7 @@ type World struct {
 	inObserver   bool           // an observer runs now
 	observed     Event          // the event that observers see, reused to avoid allocations
 	chances      map[string]int // by check
+	stalled      []Stalled
 	invariants   []invariant
 	checkpoints  []Checkpoint
 	digester     digester       // of message bodies

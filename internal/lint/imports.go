@@ -16,7 +16,7 @@ var importRules = []rule{
 
 // core are the packages that all layers above the scenarios may import.
 const core = "sim sim/record checker/... faults/... scenarios/... internal/assertion internal/former internal/locate internal/suggest " +
-	"internal/budget internal/crash internal/format internal/identity"
+	"internal/budget internal/crash internal/format internal/identity internal/stalls"
 
 // usersText are the packages that read and print users' text. Every package except the kernel may import them.
 const usersText = "internal/textfile/... internal/escape"
@@ -45,6 +45,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
 	{"internal/crash internal/format", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
+	{"internal/stalls", "sim checker faults", "scenarios, the shrinker and stories use it"},
 	{"internal/crashpoints/points", "sim faults", "simtest uses it"},
 	{"internal/crashpoints", core + " internal/crashpoints/points", "it works with any system"},
 	{"docs/...", "", "these are programs that know nothing of the simulation"},

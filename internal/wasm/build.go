@@ -146,11 +146,11 @@ func (t toolchain) check() error {
 func (t toolchain) overlay(cache string) (string, error) {
 	texts := map[string][]byte{}
 	all := t.GOROOT // of which the folder depends, so that other versions of Orrery have their own
-	for _, p := range patches {
+	for _, p := range slices.Concat(patches, stallPatches()) {
 		text := texts[p.file]
 		if text == nil {
 			var err error
-			if text, err = os.ReadFile(t.source(p.file)); err != nil && p.file != addedFile {
+			if text, err = os.ReadFile(t.source(p.file)); err != nil && p.file != addedFile && p.file != "runtime/stall.go" {
 				return "", t.unknown(p.file)
 			}
 		}

@@ -53,6 +53,7 @@ var calls = map[string]call{
 	"sock_state":    {200 * nanosecond, (*guest).sockState},
 	"sock_sendto":   {2 * microsecond, (*guest).sockSendto},
 	"sock_recvfrom": {2 * microsecond, (*guest).sockRecvfrom},
+	"stall":         {0, (*guest).stall},
 }
 
 func succeed(*guest, []uint64) errno { return 0 }

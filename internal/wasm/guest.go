@@ -51,6 +51,7 @@ type guest struct {
 	work    time.Duration // CPU time since the program last waited
 	clock   time.Duration // its last reading of the monotonic clock
 	signals *signals
+	stalls  staller
 
 	stdout, stderr *output
 	last           []string // lines that the program has printed, or the first ones of its crash
@@ -89,6 +90,7 @@ func (g *guest) countWork(cost time.Duration) {
 		g.p.Fail("program", "%s has computed for %v without waiting%s", g.p.Node().Name(), mostWork, g.lastLines())
 		g.work = 0
 	}
+	g.endSlice(work)
 	if g.unpaid >= mostUnpaid {
 		g.pay()
 	}

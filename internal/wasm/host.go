@@ -109,6 +109,7 @@ func (c call) host(params []api.ValueType) api.GoModuleFunc {
 		}
 		g.countWork(c.cost)
 		result := c.do(g, stack)
+		g.updateStalls()
 		if len(stack) > 0 {
 			stack[0] = uint64(result)
 		}

@@ -83,6 +83,9 @@
 // encoding JSON, sorting, maps and regular expressions, that is between 0.5 and 1.5 times what the same code
 // takes outside of the simulation. Loops over bytes, such as SHA-256, take 5 to 6 times as long.
 //
+// Goroutines stall at random locks, channels and atomic variables, so that others overtake them. The knob stalls is the
+// longest stall, and 0s switches them off. A goroutine that computes for 10 ms yields at its next function call.
+//
 // Its output is in the events and the hash of the run. If the program fails and is not
 // restarted, the run ends as violated. So does a run in which a program computes for 5 s without waiting.
 //

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
@@ -37,6 +38,7 @@ func base() *scenarios.System {
 		Name:  "program",
 		Doc:   scenarios.DocText(files),
 		Nodes: 1,
+		Knobs: []scenarios.Knob{{Name: stalls.Knob, Default: stalls.Default, Help: stalls.Help, Min: stalls.Off, Max: "10s"}},
 		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault",
 			Liveness: true, Chance: "start of a program", Count: countStarts}},
 	}

@@ -71,6 +71,9 @@ func For(s *scenarios.Scenario) Cluster {
 
 // can reports whether a kind of fault works in the cluster. It tries a few examples.
 func (c Cluster) can(cluster faults.Cluster, verb string) bool {
+	if strings.HasPrefix(verb, "stall") {
+		return false // programs stall by themselves, and other systems have no goroutines
+	}
 	if strings.HasSuffix(verb, " message") {
 		return false // only a run knows which messages are in flight
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -19,6 +20,7 @@ func (s *search) shrink() {
 		s.edit(func(c *scenarios.Scenario) { c.Faults = s.best.withoutEvents() })
 	}
 	s.earliestSeed()
+	s.aimStalls()
 	long := s.storm != nil || s.best.size.Faults > manyFaults
 	if !long {
 		s.reduce()
@@ -27,6 +29,8 @@ func (s *search) shrink() {
 		s.thin()
 		s.reduce()
 	}
+	s.aimStalls()
+	s.narrowStalls()
 	s.roundTimes()
 }
 
@@ -249,6 +253,9 @@ func (s *search) slowClients(try func(*scenarios.Scenario) bool) {
 // resetKnobs resets knobs and links.
 func (s *search) resetKnobs() {
 	for _, name := range slices.Sorted(maps.Keys(s.best.scenario.Knobs)) {
+		if name == stalls.Knob && s.best.scenario.System.Code != "" { // its default is no simpler
+			continue
+		}
 		s.edit(func(c *scenarios.Scenario) {
 			c.Knobs = maps.Clone(c.Knobs)
 			delete(c.Knobs, name)

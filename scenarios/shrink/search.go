@@ -40,6 +40,7 @@ type found struct {
 	status   sim.Status
 	failedAt time.Duration      // when the failure was certain
 	messages map[uint64]message // that its faults name
+	suspects []sim.Stalled      // see aimStalls
 }
 
 // begin executes the first run.
@@ -155,7 +156,7 @@ func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.
 	s.seen[string(c.YAML())] = true
 	s.best = found{
 		scenario: c, saved: run.Saved(), log: log, reason: r.Reason, status: r.Outcome(), failedAt: failedAt(r, s.target),
-		messages: messages,
+		messages: messages, suspects: suspectsOf(r, s.target),
 	}
 	s.best.size = Size{
 		Faults: len(c.Faults), Acts: acts(log), Nodes: c.Nodes, Clients: c.Workload.Clients, Keys: c.Workload.Keys,

@@ -86,6 +86,8 @@ var effects = map[string]string{
 	"jitter":             "Messages take up to $1 longer on $nodes",
 	"loss":               "The network loses $1 of the messages on $nodes",
 	"slow":               "$nodes $is slowed down $1",
+	"stall":              "Goroutines stall for up to $1 on $nodes",
+	"stall line":         "Goroutines stall for $1 at $line on $nodes",
 	"clock drift":        "The clock drifts by $1 on $nodes",
 	"clock jump":         "The clock jumps by $1 on $nodes",
 	"disk sync-error":    "$1 of the syncs fail on the disk of $nodes",
@@ -140,6 +142,8 @@ func (d *draft) effect(f *fault) string {
 			return "Requests"
 		case name == "requests":
 			return f.Word + " requests"
+		case name == "line":
+			return f.Word
 		case name == "command":
 			return strings.TrimPrefix(f.Text, "do ")
 		case name == "1":

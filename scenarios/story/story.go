@@ -52,9 +52,10 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 		return nil, err
 	}
 	run.Options.Until = until
-	told := of(tape, report, harm, nil)
+	stall := guiltyStall(ctx, tape, run, report)
+	told := of(tape, report, harm, nil, stall)
 	if without := irrelevant(ctx, tape, run, report, told); without != nil {
-		told = of(tape, report, harm, without)
+		told = of(tape, report, harm, without, stall)
 	}
 	return told, ctx.Err()
 }
@@ -111,11 +112,11 @@ func checkRepeat(run *scenarios.Run, report *scenarios.Report) error {
 
 // Of returns the story of a recorded run that failed or harmed its clients, or nil.
 func Of(run *record.Run, report *scenarios.Report) *scenarios.Story {
-	return of(run, report, troubleOf(report), nil)
+	return of(run, report, troubleOf(report), nil, nil)
 }
 
-// of tells a story without the faults that begin at some events.
-func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool) *scenarios.Story {
+// of tells a story without the faults that begin at some events. The stall is one that the failure needs, or nil.
+func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool, stall *sim.Stalled) *scenarios.Story {
 	if report.Outcome() == sim.OK && harm == nil {
 		return nil
 	}
@@ -134,6 +135,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		about.Operations = harm.ops
 	}
 	t.breach(about)
+	t.stalls(about, stall)
 	if c != nil && c.Event == 0 && len(c.Nodes) == 1 { // it may be behind
 		t.fails(c.Nodes[0])
 	}

@@ -1,0 +1,78 @@
+// Package stalls has what scenarios, the shrinker and stories share about stalls of goroutines: the knob for random stalls,
+// and the search for the stall that a failure needs.
+package stalls
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// The knob of programs for random stalls.
+const (
+	Knob    = "stalls"
+	Help    = "longest time for which a goroutine stalls at a lock, a channel or an atomic variable; 0s is never"
+	Default = "20ms"
+	Off     = "0s"
+)
+
+const action = "stall line"
+
+// IsAimed reports whether a fault stalls goroutines at one line.
+func IsAimed(f faults.Fault) bool {
+	a, ok := f.Step.(faults.Action)
+	return ok && a.Name == action
+}
+
+// Fault returns the fault that stalls all goroutines of a node at a line, for the whole run.
+func Fault(node, line string, d time.Duration) faults.Fault {
+	target := faults.Target{Groups: []faults.Selection{{{Name: node}}}}
+	d = d.Truncate(time.Millisecond) + time.Millisecond
+	return faults.Fault{Step: faults.Action{Name: action, Word: line, Amounts: []faults.Amount{{Unit: faults.Time, N: int64(d)}}, Target: target}}
+}
+
+// Suspects returns one stall for each line before a failure, the likeliest cause first. The first near of them happened
+// during or just before one of the operations that contradict each other. Without any, they happened just before the failure.
+func Suspects(all []sim.Stalled, ops []checker.Operation, failed time.Duration) (suspects []sim.Stalled, near int) {
+	const justBefore = 20 * time.Millisecond
+	isNear := func(s sim.Stalled) bool {
+		if len(ops) == 0 {
+			return s.At+s.For+justBefore >= failed
+		}
+		return slices.ContainsFunc(ops, func(op checker.Operation) bool {
+			return s.At+s.For+justBefore >= time.Duration(op.Call) && (op.ReturnEvent == 0 || s.Event < op.ReturnEvent)
+		})
+	}
+	var first, rest []sim.Stalled
+	for _, s := range all {
+		switch {
+		case s.At > failed:
+		case isNear(s):
+			first = append(first, s)
+		default:
+			rest = append(rest, s)
+		}
+	}
+	slices.SortStableFunc(first, func(a, b sim.Stalled) int { return cmp.Compare(b.For, a.For) })
+	slices.Reverse(rest)
+	seen := map[string]bool{}
+	for i, s := range slices.Concat(first, rest) {
+		if !seen[s.Line] {
+			seen[s.Line], suspects = true, append(suspects, s)
+			if i < len(first) {
+				near++
+			}
+		}
+	}
+	return suspects, near
+}
+
+// IsAt reports whether two names mean the same line. One of them can have more folders.
+func IsAt(a, b string) bool {
+	return strings.HasSuffix("/"+a, "/"+b) || strings.HasSuffix("/"+b, "/"+a)
+}
