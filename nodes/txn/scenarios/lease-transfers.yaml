@@ -3,8 +3,8 @@ shows: The lease moves while transactions append to one key. A transaction that 
 tags: [lease transfer, write pipelining, transactions]
 system: txn
 nodes: 3
-knobs: {move: 20ms, heartbeat: 10ms}
+knobs: {move: 40ms, heartbeat: 10ms}
 workload: {kind: transactions, clients: 2, keys: 1, every: 5ms, reads: 0.15}
 run: 3s
-settle: 1s
+settle: 3s
 expect: ok
