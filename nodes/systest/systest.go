@@ -52,7 +52,7 @@ func Check(t *testing.T, s *scenarios.System) {
 			t.Error(strings.ReplaceAll(escape.Text(err.Error()), "reproduce: orrery ", "reproduce: "+program(t)+" "))
 		}
 	}
-	for _, e := range Saved(scenarios.Catalog{s}, savedIn) {
+	for _, e := range savedExams(scenarios.Catalog{s}, savedIn, sampled) {
 		t.Run(e.Name, func(t *testing.T) { report(t, e.Run()) })
 	}
 	if *within != 0 {
@@ -124,6 +124,11 @@ func Exams(s *scenarios.System, seeds uint64) []Exam {
 // Saved returns a test for each saved failure in a folder. Each file *.yaml is a scenario of one of
 // the systems, and must end as expected. The folder need not exist.
 func Saved(systems scenarios.Catalog, folder string) []Exam {
+	return savedExams(systems, folder, false)
+}
+
+// savedExams is [Saved]. As a sample, the saved seed alone shows that a bug is fixed.
+func savedExams(systems scenarios.Catalog, folder string, sample bool) []Exam {
 	files, err := filepath.Glob(filepath.Join(folder, "*"))
 	files = slices.DeleteFunc(files, func(name string) bool { return !textfile.IsYAML(name) })
 	if err != nil {
@@ -132,16 +137,21 @@ func Saved(systems scenarios.Catalog, folder string) []Exam {
 	var list []Exam
 	for _, file := range files {
 		name := "fail/" + strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
-		list = append(list, Exam{name, func() error { return saved(systems, file) }})
+		list = append(list, Exam{name, func() error { return saved(systems, file, sample) }})
 	}
 	return list
 }
 
 // saved runs a saved failure.
-func saved(systems scenarios.Catalog, file string) error {
+func saved(systems scenarios.Catalog, file string, sample bool) error {
 	sc, err := systems.Load(file)
 	if err != nil {
 		return err
+	}
+	if sample && sc.Expect == sim.OK {
+		if report, err := execute(sc, scenarios.Options{Seed: sc.DefaultSeed()}); err == nil && report.AsExpected() {
+			return nil
+		}
 	}
 	report, err := scenarios.Replay(context.Background(), sc, scenarios.Options{})
 	if err != nil {
