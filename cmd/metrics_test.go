@@ -1,6 +1,8 @@
 package cmd
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -71,9 +73,11 @@ func TestUnsentTelemetry(t *testing.T) {
 			}
 		}
 	}
+	refusing := httptest.NewServer(http.NotFoundHandler())
+	defer refusing.Close()
 	for _, signal := range []string{"traces", "metrics", "logs"} {
-		code, out, errs := orrery("run", "echo/restarts", "--otlp", "http://127.0.0.1:1", "--otlp-signals", signal)
-		if code != failed || !strings.Contains(out, "\nok\nhash ") || !strings.HasPrefix(errs, "orrery: collector http://127.0.0.1:1: ") {
+		code, out, errs := orrery("run", "echo/restarts", "--otlp", refusing.URL, "--otlp-signals", signal)
+		if code != failed || !strings.Contains(out, "\nok\nhash ") || !strings.HasPrefix(errs, "orrery: collector "+refusing.URL+": ") {
 			t.Errorf("%s: exit code %d, errors %q", signal, code, errs)
 		}
 	}

@@ -266,7 +266,7 @@ func execution(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, 
 		if observe != nil && events == nil {
 			observe(run)
 		}
-		p = t.attach(ctx, run, events)
+		p = t.attach(notedOn(ctx, bar), run, events)
 	}
 	if err := once(o); err != nil {
 		return nil, nil, err

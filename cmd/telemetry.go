@@ -161,6 +161,11 @@ func (t *telemetryFlags) attach(ctx context.Context, r *scenarios.Run, events []
 	return p
 }
 
+// notedOn returns a context that prints the notes of collectors.
+func notedOn(ctx context.Context, out io.Writer) context.Context {
+	return otlp.WithNotes(ctx, func(text string) { fmt.Fprintf(out, "orrery: %s\n", escape.Line(text)) })
+}
+
 // needsVerdict reports whether the traces are chosen by the violations. These are known
 // only after the run, which is then repeated.
 func (t *telemetryFlags) needsVerdict() bool {

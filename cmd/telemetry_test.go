@@ -2,6 +2,8 @@ package cmd
 
 import (
 	"encoding/json"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -58,7 +60,9 @@ func TestTracesOfAViolation(t *testing.T) {
 // TestUnsentTraces fails if traces cannot be sent or written, and still prints the report.
 func TestUnsentTraces(t *testing.T) {
 	dir := t.TempDir()
-	for _, flags := range []string{"--otlp http://127.0.0.1:1", "--traces " + dir + "/none/a.otlp.json", "--otlp nowhere"} {
+	refusing := httptest.NewServer(http.NotFoundHandler())
+	defer refusing.Close()
+	for _, flags := range []string{"--otlp " + refusing.URL, "--traces " + dir + "/none/a.otlp.json", "--otlp nowhere"} {
 		code, out, errs := orrery(append(strings.Fields("run echo/calm --traces "+dir+"/a.jaeger.json"), strings.Fields(flags)...)...)
 		if code != failed || !strings.Contains(out, "\nok\nhash ") || !strings.HasPrefix(errs, "orrery: ") {
 			t.Errorf("%s: exit code %d, errors %q", flags, code, errs)

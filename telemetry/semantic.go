@@ -27,12 +27,16 @@ const (
 	system       = "orrery"
 )
 
+// HostID is the attribute host.id of all nodes, because all spans have the times of one clock. Between hosts with different
+// IDs, Jaeger takes a span that ends after its parent for clock skew. The work that a one-way message causes always does.
+const HostID = system
+
 // Attributes describes a node, or the system if node is "".
 func (r *Run) Attributes(node string) []attribute.KeyValue {
 	res := r.Resource(node)
 	list := []attribute.KeyValue{semconv.ServiceName(res.Service)}
 	if res.Instance != "" {
-		list = append(list, semconv.ServiceInstanceID(res.Instance), semconv.HostName(res.Instance))
+		list = append(list, semconv.ServiceInstanceID(res.Instance), semconv.HostName(res.Instance), semconv.HostID(HostID))
 	}
 	if res.Version != "" {
 		list = append(list, semconv.ServiceVersion(res.Version))

@@ -24,7 +24,7 @@ type LogCollector struct {
 
 // DialLogs is [Dial] for logs.
 func DialLogs(ctx context.Context, address string, run telemetry.Run) (*LogCollector, error) {
-	s, err := connect(ctx, address)
+	s, err := connect(ctx, address, logSignal)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (c *LogCollector) Write(r *logs.Record) {
 }
 
 func (c *LogCollector) flush() {
-	c.err = c.sender.logs(plogotlp.NewExportRequestFromLogs(c.logs))
+	c.err = c.sender.send(plogotlp.NewExportRequestFromLogs(c.logs))
 	c.begin()
 }
 

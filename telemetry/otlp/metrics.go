@@ -19,7 +19,7 @@ const pointsAtOnce = 2000
 // the label node belong to the resource of that node, all others to the system. Names and
 // labels are the same as in OpenMetrics, so the same queries work.
 func SendMetrics(ctx context.Context, address string, m *metrics.Meter) error {
-	s, err := connect(ctx, address)
+	s, err := connect(ctx, address, metricSignal)
 	if err != nil {
 		return err
 	}
@@ -32,13 +32,13 @@ func SendMetrics(ctx context.Context, address string, m *metrics.Meter) error {
 			}
 			b.add(f, m.Run(), labels, v)
 			if b.count == pointsAtOnce {
-				err = s.metrics(pmetricotlp.NewExportRequestFromMetrics(b.metrics))
+				err = s.send(pmetricotlp.NewExportRequestFromMetrics(b.metrics))
 				b = newBatch(&run)
 			}
 		}
 	})
 	if err == nil && b.count > 0 {
-		err = s.metrics(pmetricotlp.NewExportRequestFromMetrics(b.metrics))
+		err = s.send(pmetricotlp.NewExportRequestFromMetrics(b.metrics))
 	}
 	return s.close(err)
 }

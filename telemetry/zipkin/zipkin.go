@@ -69,6 +69,7 @@ func (f *File) span(s *record.Span) span {
 		// Collectors take a tag such as host.name from one span, and apply it to all spans of the service. So the names are our own.
 		Tags: map[string]string{telemetry.NodeKey: s.Node, telemetry.ScenarioKey: f.run.Scenario, telemetry.SeedKey: strconv.FormatUint(f.run.Seed, 10)},
 	}
+	to.Tags["host.id"] = telemetry.HostID // the same for all spans
 	if described.Kind != oteltrace.SpanKindInternal {
 		to.Kind = strings.ToUpper(described.Kind.String())
 	}

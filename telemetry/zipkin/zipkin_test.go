@@ -33,8 +33,11 @@ func TestNodes(t *testing.T) {
 		if tags["orrery.node"] != node || tags["orrery.scenario"] != run.Scenario || tags["orrery.seed"] != "7" {
 			t.Errorf("tags of %s: %v", node, tags)
 		}
+		if tags["host.id"] != telemetry.HostID {
+			t.Errorf("%s has the host %q, so Jaeger warns of clock skew", node, tags["host.id"])
+		}
 		for _, a := range run.Attributes(node) {
-			if key := string(a.Key); tags[key] != "" && !strings.HasPrefix(key, "orrery.") {
+			if key := string(a.Key); tags[key] != "" && key != "host.id" && !strings.HasPrefix(key, "orrery.") {
 				t.Errorf("a collector gives all nodes the %s of %s", key, node)
 			}
 		}
