@@ -96,7 +96,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 	c.Flags().BoolVar(&asJSON, "json", false, "print the results as JSON")
 	registerStrict(c, &strict)
 	c.Flags().BoolVar(&config.Resume, "resume", false, "continue the same sweep where it was interrupted")
-	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address")
+	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address, and set ORRERY_SHARE_SECRET on all")
 	c.Flags().BoolVar(&save, "save", false, "reduce one failure of each cause and save it as a test in "+savedIn+", as shrink does")
 	return c
 }

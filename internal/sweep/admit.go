@@ -1,11 +1,13 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
@@ -24,15 +26,18 @@ func (c *crew) admit(ctx context.Context, id identity.Identity, note func(string
 	}
 	var config jetstream.StreamConfig
 	var why string
-	streams := c.js.ListStreams(ctx)
-	for s := range streams.Info() {
-		if s.Config.Metadata["command"] == command {
-			if why = difference([]byte(s.Config.Metadata["identity"]), id); why == "" {
-				config = s.Config
+	err = c.insist(ctx, "listing the streams", func(ctx context.Context) error {
+		streams := c.js.ListStreams(ctx)
+		for s := range streams.Info() {
+			if s.Config.Metadata["command"] == command {
+				if why = difference([]byte(s.Config.Metadata["identity"]), id); why == "" {
+					config = s.Config
+				}
 			}
 		}
-	}
-	if err := streams.Err(); err != nil {
+		return streams.Err()
+	})
+	if err != nil {
 		return nil, err
 	}
 	if config.Name == "" {
@@ -55,7 +60,28 @@ func (c *crew) admit(ctx context.Context, id identity.Identity, note func(string
 	if err != nil {
 		return nil, err
 	}
-	return c.js.CreateOrUpdateStream(ctx, config)
+	var stream jetstream.Stream
+	err = c.insist(ctx, "opening the stream", func(ctx context.Context) (err error) {
+		if stream, err = c.js.Stream(ctx, config.Name); errors.Is(err, jetstream.ErrStreamNotFound) {
+			stream, err = c.create(ctx, config, note)
+		}
+		return err
+	})
+	return stream, err
+}
+
+// create creates a stream. In a cluster it has three replicas, so that it survives the loss of a server.
+func (c *crew) create(ctx context.Context, config jetstream.StreamConfig, note func(string, ...any)) (jetstream.Stream, error) {
+	if c.conn.ConnectedClusterName() != "" {
+		config.Replicas = 3
+		stream, err := c.js.CreateStream(ctx, config)
+		if !hasCode(err, server.JSClusterNoPeersErrF, server.JSStreamReplicasNotSupportedErr, server.JSInsufficientResourcesErr) {
+			return stream, err
+		}
+		note("the sweep will not survive the loss of a server, because the cluster refuses three replicas: %v", err)
+	}
+	config.Replicas = 1
+	return c.js.CreateStream(ctx, config)
 }
 
 // checkOthers returns an error if a worker of another identity runs the command.
@@ -64,7 +90,7 @@ func (c *crew) checkOthers(command string, id identity.Identity) error {
 	if errors.Is(err, nats.ErrNoResponders) {
 		return nil
 	} else if err != nil {
-		return fmt.Errorf("asking the other workers which code they run: %w", err)
+		return fmt.Errorf("asking the other workers which code they run: %w", cmp.Or(context.Cause(c.refusal), err))
 	}
 	if why := difference(answer.Data, id); why != "" {
 		return fmt.Errorf("refused: the workers there run this sweep with %s\n"+

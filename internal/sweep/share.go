@@ -5,18 +5,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
-	"os"
-	"path/filepath"
 	"strconv"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/orrery-sim/orrery/internal/budget"
 	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -25,11 +21,10 @@ import (
 // NATS JetStream. The stream accepts one result for each batch, so every seed counts once. If a process dies, another
 // one gets its batch. Each process reads all results, in order, and prints the same summary.
 type crew struct {
+	*connection
 	sweep  scenarios.Sweep
-	server *server.Server // nil unless it runs in this process
-	conn   *nats.Conn
-	js     jetstream.JetStream
 	name   string // of the stream
+	stream jetstream.Stream
 	last   uint64 // the number of the last batch; the first is 0
 	tasks  jetstream.Consumer
 
@@ -54,11 +49,12 @@ func (config Config) shared(ctx context.Context, s scenarios.Sweep, id identity.
 	}
 	c, err := config.joinCrew(ctx, s, id)
 	if err != nil {
-		return nil, fmt.Errorf("--share %s: %w", config.Share, err)
+		return nil, fmt.Errorf("--share %s: %w", escape.Address(config.Share), err)
 	}
-	defer c.conn.Close()
+	defer c.close()
 	working, stop := context.WithCancel(ctx)
 	defer stop()
+	defer context.AfterFunc(c.refusal, stop)()
 	if config.Within > 0 {
 		defer time.AfterFunc(config.Within, stop).Stop()
 	}
@@ -73,34 +69,23 @@ func (config Config) shared(ctx context.Context, s scenarios.Sweep, id identity.
 	sum, err := reading.Run(working)
 	stop()
 	all.Wait()
-	c.leave(ctx, err == nil && uint64(sum.Done) == s.To-s.From+1)
+	finished := err == nil && uint64(sum.Done) == s.To-s.From+1
+	if refusal := context.Cause(c.refusal); refusal != nil && !finished {
+		err = errors.Join(err, fmt.Errorf("--share %s: %w", escape.Address(config.Share), refusal))
+	}
+	c.leave(ctx, finished)
 	return sum, errors.Join(append(failed, err)...)
 }
 
 // joinCrew connects to the server at an address, or starts one there, and opens the stream of the sweep.
 func (config Config) joinCrew(ctx context.Context, s scenarios.Sweep, id identity.Identity) (*crew, error) {
-	address := config.Share
-	host, port, err := net.SplitHostPort(address)
-	number, e := strconv.Atoi(port)
-	if err != nil || e != nil {
-		return nil, errors.New("expected an address such as 127.0.0.1:4222")
+	to, err := parseAddress(config.Share)
+	if err != nil {
+		return nil, err
 	}
 	c := &crew{sweep: s, last: (s.To - s.From) / batchSize}
-	connect := func() error {
-		c.conn, err = nats.Connect(address, nats.MaxReconnects(-1), nats.ReconnectWait(again), nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
-			if err != nil {
-				config.note("waiting for the server at %s, which has ended: start the sweep there again", address)
-			}
-		}))
-		return err
-	}
-	if connect() != nil {
-		if c.server, err = startServer(host, number); err != nil {
-			return nil, fmt.Errorf("no server answers, and none can start here: %w", err)
-		}
-		if err := connect(); err != nil {
-			return nil, err
-		}
+	if c.connection, err = connect(to, config.note); err != nil {
+		return nil, err
 	}
 	if err := c.open(ctx, id, config.note); err != nil {
 		c.leave(ctx, false)
@@ -109,65 +94,54 @@ func (config Config) joinCrew(ctx context.Context, s scenarios.Sweep, id identit
 	return c, nil
 }
 
-// startServer starts a server of NATS. Its streams are files, so they survive its end.
-func startServer(host string, port int) (*server.Server, error) {
-	probe, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
-	if err != nil {
-		return nil, err
-	}
-	probe.Close()
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return nil, err
-	}
-	s, err := server.NewServer(&server.Options{
-		Host: host, Port: port, JetStream: true, StoreDir: filepath.Join(dir, "orrery", "nats", strconv.Itoa(port)), NoSigs: true, NoLog: true,
-	})
-	if err != nil {
-		return nil, err
-	}
-	s.Start()
-	if !s.ReadyForConnections(batchLease) {
-		s.Shutdown()
-		return nil, errors.New("the server does not start")
-	}
-	return s, nil
-}
-
 func (c *crew) task(batch uint64) string   { return fmt.Sprintf("%s.task.%d", c.name, batch) }
 func (c *crew) result(batch uint64) string { return fmt.Sprintf("%s.result.%d", c.name, batch) }
 
 // open opens the stream, and fills it unless another process has.
 func (c *crew) open(ctx context.Context, id identity.Identity, note func(string, ...any)) (err error) {
-	if c.js, err = jetstream.New(c.conn); err != nil {
+	if c.stream, err = c.admit(ctx, id, note); err != nil {
 		return err
 	}
-	stream, err := c.admit(ctx, id, note)
+	filled, err := c.get(ctx, c.task(c.last))
 	if err != nil {
 		return err
 	}
-	if _, err := stream.GetLastMsgForSubject(ctx, c.task(c.last)); errors.Is(err, jetstream.ErrMsgNotFound) {
-		for batch := range c.last + 1 {
-			if err := c.publishOnce(ctx, c.task(batch), []byte(strconv.FormatUint(batch, 10))); err != nil {
-				return err
-			}
+	for batch := uint64(0); filled == nil && batch <= c.last; batch++ {
+		if err := c.publishOnce(ctx, c.task(batch), []byte(strconv.FormatUint(batch, 10))); err != nil {
+			return err
 		}
-	} else if err != nil {
-		return err
 	}
-	c.tasks, err = stream.CreateOrUpdateConsumer(ctx, jetstream.ConsumerConfig{
-		Durable: "workers", FilterSubject: c.name + ".task.*", AckPolicy: jetstream.AckExplicitPolicy, AckWait: batchLease,
+	const name = "workers"
+	return c.insist(ctx, "opening the queue of seeds", func(ctx context.Context) (err error) {
+		if c.tasks, err = c.stream.Consumer(ctx, name); errors.Is(err, jetstream.ErrConsumerNotFound) {
+			c.tasks, err = c.stream.CreateOrUpdateConsumer(ctx, jetstream.ConsumerConfig{
+				Durable: name, FilterSubject: c.name + ".task.*", AckPolicy: jetstream.AckExplicitPolicy, AckWait: batchLease,
+			})
+		}
+		return err
 	})
-	return err
 }
 
-// publishOnce adds a message to the stream unless that has one with the same subject.
+// publishOnce adds a message to the stream unless that has one with the same subject. So it is safe to repeat.
 func (c *crew) publishOnce(ctx context.Context, subject string, text []byte) error {
-	_, err := c.js.Publish(ctx, subject, text, jetstream.WithExpectLastSequencePerSubject(0))
-	if e := new(jetstream.APIError); errors.As(err, &e) && e.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence {
-		return nil
-	}
-	return err
+	return c.insist(ctx, fmt.Sprintf("storing %d bytes", len(text)), func(ctx context.Context) error {
+		_, err := c.js.Publish(ctx, subject, text, jetstream.WithExpectLastSequencePerSubject(0))
+		if e := new(jetstream.APIError); errors.As(err, &e) && e.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence {
+			return nil
+		}
+		return err
+	})
+}
+
+// get returns the message with a subject, or nil if there is none yet.
+func (c *crew) get(ctx context.Context, subject string) (m *jetstream.RawStreamMsg, err error) {
+	err = c.insist(ctx, "reading the stream", func(ctx context.Context) (err error) {
+		if m, err = c.stream.GetLastMsgForSubject(ctx, subject); errors.Is(err, jetstream.ErrMsgNotFound) {
+			return nil
+		}
+		return err
+	})
+	return m, err
 }
 
 // work runs batches of seeds until the context ends.
@@ -219,12 +193,14 @@ func (c *crew) runBatch(ctx context.Context, w scenarios.Worker, task jetstream.
 		results = append(results, r)
 	}
 	text, err := json.Marshal(results)
-	for err == nil && ctx.Err() == nil {
-		if c.publishOnce(ctx, c.result(number), text) == nil {
-			task.Ack()
-			return
-		}
-		pause(ctx)
+	if err == nil {
+		err = c.publishOnce(ctx, c.result(number), text)
+	}
+	if err == nil {
+		task.Ack()
+	} else if ctx.Err() == nil {
+		task.Nak()
+		c.refuse(err)
 	}
 }
 
@@ -233,20 +209,24 @@ func (c *crew) runBatch(ctx context.Context, w scenarios.Worker, task jetstream.
 func (c *crew) Run(ctx context.Context, seed uint64) (scenarios.Seed, bool) {
 	number, i := (seed-c.sweep.From)/batchSize, (seed-c.sweep.From)%batchSize
 	for c.read != number+1 {
-		stream, err := c.js.Stream(ctx, c.name)
-		if err == nil {
-			var m *jetstream.RawStreamMsg
-			if m, err = stream.GetLastMsgForSubject(ctx, c.result(number)); err == nil {
-				c.results = nil
-				err = json.Unmarshal(m.Data, &c.results)
-			}
-		}
-		if err == nil && uint64(len(c.results)) > i {
-			c.read = number + 1
-			break
-		}
-		if pause(ctx); ctx.Err() != nil {
+		m, err := c.get(ctx, c.result(number))
+		switch {
+		case ctx.Err() != nil:
 			return scenarios.Seed{}, false
+		case err != nil:
+			c.refuse(err)
+			<-ctx.Done()
+		case m == nil:
+			pause(ctx)
+		default:
+			c.results = nil
+			want := min(batchSize, c.sweep.To-c.sweep.From-number*batchSize+1)
+			if json.Unmarshal(m.Data, &c.results) != nil || uint64(len(c.results)) != want {
+				c.refuse(fmt.Errorf("%s on the server does not hold the results of %d seeds", c.result(number), want))
+				<-ctx.Done()
+				continue
+			}
+			c.read = number + 1
 		}
 	}
 	return c.results[i], true
@@ -271,9 +251,5 @@ func (c *crew) leave(ctx context.Context, finished bool) {
 		}
 		c.js.DeleteStream(ctx, c.name)
 	}
-	c.conn.Close()
-	if c.server != nil {
-		c.server.Shutdown()
-		c.server.WaitForShutdown()
-	}
+	c.close()
 }
