@@ -29,7 +29,8 @@ a name, replay all.
 
 The runs are models of the pattern behind an outage, not of the systems that failed. Some settings were
 chosen so that a number fits. Such numbers are marked, and prove nothing. A number that a run without
-faults also meets is marked as a control.`,
+faults also meets is marked as a control. One that follows from an input, such as the length of a fault,
+is marked as given.`,
 		Example: p.examples(
 			example{"museum --seeds 20", ""},
 			example{"museum replica/redis-2013", "one of them"},
@@ -123,6 +124,9 @@ func writeReplay(out io.Writer, r *museum.Replay) {
 	}
 	rows := [][]string{{"", "published", "accepted", "measured", "cured", "number"}}
 	for _, n := range r.Numbers {
+		if n.Input != "" {
+			n.Means += " (follows from " + n.Input + ")"
+		}
 		accepted := n.Number.Text(n.Band[0]) + "-" + n.Number.Text(n.Band[1])
 		rows = append(rows, []string{n.Verdict, n.Number.Text(n.Published), accepted, spreadText(n.Measured, n.Number), spreadText(n.Cured, n.Number), n.Means})
 	}
@@ -160,7 +164,11 @@ func writeVerdicts(out io.Writer, list []*museum.Replay) {
 		fmt.Fprintln(out, "No scenario has published numbers.")
 		return
 	}
-	all := count[museum.Predicted] + count[museum.Control] + count[museum.Fitted] + count[museum.Differs]
-	fmt.Fprintf(out, "%s: %d predicted, %s, %d fitted, %d not met\n", record.Count(all, "number"),
-		count[museum.Predicted], record.Count(count[museum.Control], "control"), count[museum.Fitted], count[museum.Differs])
+	all := count[museum.Predicted] + count[museum.Control] + count[museum.Given] + count[museum.Fitted] + count[museum.Differs]
+	given := ""
+	if count[museum.Given] > 0 {
+		given = fmt.Sprintf(", %d given", count[museum.Given])
+	}
+	fmt.Fprintf(out, "%s: %d predicted, %s%s, %d fitted, %d not met\n", record.Count(all, "number"),
+		count[museum.Predicted], record.Count(count[museum.Control], "control"), given, count[museum.Fitted], count[museum.Differs])
 }

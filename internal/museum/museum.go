@@ -28,7 +28,8 @@ type Compared struct {
 	Band      [2]float64 `json:"band"`
 	Measured  *Spread    `json:"measured"` // nil if no run has it
 	Cured     *Spread    `json:"cured,omitempty"`
-	Verdict   string     `json:"verdict"` // predicted, control, fitted or differs
+	Verdict   string     `json:"verdict"`         // predicted, control, given, fitted or differs
+	Input     string     `json:"input,omitempty"` // from which a given number follows
 
 	Number *scenarios.Number `json:"-"`
 }
@@ -46,6 +47,7 @@ const (
 	Differs   = "differs"
 	Fitted    = "fitted"  // it agrees, because a setting was chosen for that
 	Control   = "control" // it agrees, but so does a run without faults
+	Given     = "given"   // it agrees, but follows from an input, such as the length of a fault
 )
 
 // Sweep runs a scenario with all seeds, and passes each report to a function.
@@ -82,21 +84,27 @@ func Run(systems scenarios.Catalog, s *scenarios.Scenario, runs Sweep) (*Replay,
 			}
 		}
 		r.Numbers = append(r.Numbers, Compared{
-			n.Means, n.Value, [2]float64{n.Low, n.High}, measured[i], cured[i], verdict, n,
+			n.Means, n.Value, [2]float64{n.Low, n.High}, measured[i], cured[i], verdict, "", n,
 		})
 	}
-	return r, r.markControls(s, runs)
+	if err := r.markControls(s, runs); err != nil {
+		return nil, err
+	}
+	return r, r.markGiven(s, runs)
+}
+
+func (r *Replay) predicts() bool {
+	return slices.ContainsFunc(r.Numbers, func(n Compared) bool { return n.Verdict == Predicted })
 }
 
 // markControls takes the verdict Predicted from the numbers that the scenario also meets without its faults.
 func (r *Replay) markControls(s *scenarios.Scenario, runs Sweep) error {
-	if !slices.ContainsFunc(r.Numbers, func(n Compared) bool { return n.Verdict == Predicted }) {
+	if !r.predicts() {
 		return nil
 	}
-	calm := *s
+	calm := unjudged(s)
 	calm.Faults, calm.Storm = nil, nil
-	calm.Objectives, calm.Checks, calm.Check = nil, nil, "" // they can refer to the faults
-	measured, err := spreads(&calm, s.Published.Numbers, runs)
+	measured, err := spreads(calm, s.Published.Numbers, runs)
 	if err != nil {
 		return fmt.Errorf("%s without faults: %w", s.FullName(), err)
 	}
