@@ -227,7 +227,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "stall line", Syntax: "stall line <line> <duration> <nodes>", Example: "at 5s for 5s: stall line main.go:17 5ms n1",
-		Doc:  "Lets every goroutine of a compiled Go program wait this long at the locks, channels and atomic variables of this line.",
+		Doc:  "Lets every goroutine of a compiled Go program wait this long at the locks, channels and atomic variables of this line. Without a number, that applies to all lines of the file.",
 		Undo: "goroutines pass the line at once", apply: stall, affects: stalls,
 	},
 	{

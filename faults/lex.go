@@ -54,7 +54,7 @@ func lex(line string) []token {
 	for i := 0; i < len(line); {
 		r, size := utf8.DecodeRuneInString(line[i:])
 		if start < 0 && len(tokens) > 0 && tokens[len(tokens)-1].text == "line" {
-			if place := sourceLine.FindString(line[i:]); place != "" {
+			if place := sourceLine.FindString(line[i:]); strings.Contains(place, ":") {
 				tokens = append(tokens, token{place, col})
 				i, col = i+len(place), col+utf8.RuneCountInString(place)
 				continue

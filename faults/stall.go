@@ -8,8 +8,8 @@ import (
 
 var stalls = &subject{what: "goroutines", none: "had no goroutine there", uses: []sim.Use{sim.GoroutineStall}}
 
-// sourceLine matches a place in a program, such as store/log.go:17. Its colon is no mark.
-var sourceLine = regexp.MustCompile(`^[^\s,:()|]+\.go:[1-9]\d*\b`)
+// sourceLine matches a place in a program, such as store/log.go:17, or a whole file. Its colon is no mark.
+var sourceLine = regexp.MustCompile(`^[^\s,:()|]+\.go(:[1-9]\d*)?\b`)
 
 func isSourceLine(text string) bool { return text != "" && sourceLine.FindString(text) == text }
 

@@ -41,7 +41,7 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
 		return saved, nil
 	}
-	sweep.Options = s.withRandomStalls(o)
+	sweep.Options = s.withWiderStalls(o)
 	found, note, err := sweep.searchFailure(ctx, saved.NotTested && s.Expect == sim.OK)
 	if err != nil {
 		return nil, err

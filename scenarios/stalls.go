@@ -3,6 +3,7 @@ package scenarios
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/sim"
@@ -34,11 +35,14 @@ func (s *Scenario) defaultStalls() {
 	}
 }
 
-// withRandomStalls returns the options with which to search a saved failure that needs a stall. An edit of the program
-// can move the line that the file names.
-func (s *Scenario) withRandomStalls(o Options) Options {
-	if s.System.hasStalls() && o.Knobs[stalls.Knob] == "" && slices.ContainsFunc(s.Faults, stalls.IsAimed) {
-		o.Knobs = o.Knobs.with(stalls.Knob, stalls.Default)
+// withWiderStalls returns the options with which to search a saved failure that needs a stall. An edit of the program
+// can move the line that a fault names, so the search stalls all lines of its file. That slows the program down, and a
+// shrunk run has no time to spare, so the runs get longer.
+func (s *Scenario) withWiderStalls(o Options) Options {
+	for _, f := range s.Faults {
+		if stalls.IsAimed(f) {
+			o.Faults, o.For = append(slices.Clip(o.Faults), stalls.InWholeFile(f)), s.Run+500*time.Millisecond
+		}
 	}
 	return o
 }

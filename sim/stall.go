@@ -9,8 +9,8 @@ import (
 // Stall lets the goroutines of a compiled program wait at locks, channels and atomic variables, as if their threads had
 // lost the core. Other goroutines overtake them meanwhile. It has no effect on code that is written for the simulation.
 type Stall struct {
-	// Line is a place such as store/log.go:17, where every goroutine waits for Duration. If it is "", goroutines wait at random
-	// places for at most Duration.
+	// Line is a place such as store/log.go:17, or a whole file, where every goroutine waits for Duration. If it is "",
+	// goroutines wait at random places for at most Duration.
 	Line     string
 	Duration time.Duration
 	Until    time.Duration // the time of the run at which it ends by itself, or 0

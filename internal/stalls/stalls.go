@@ -29,6 +29,14 @@ func IsAimed(f faults.Fault) bool {
 	return ok && a.Name == action
 }
 
+// InWholeFile returns an aimed fault that stalls at all lines of its file, until the run ends.
+func InWholeFile(f faults.Fault) faults.Fault {
+	a := f.Step.(faults.Action)
+	a.Word, _, _ = strings.Cut(a.Word, ":")
+	f.Step, f.For = a, 0
+	return f
+}
+
 // Fault returns the fault that stalls all goroutines of a node at a line, for the whole run.
 func Fault(node, line string, d time.Duration) faults.Fault {
 	target := faults.Target{Groups: []faults.Selection{{{Name: node}}}}
@@ -72,7 +80,10 @@ func Suspects(all []sim.Stalled, ops []checker.Operation, failed time.Duration) 
 	return suspects, near
 }
 
-// IsAt reports whether two names mean the same line. One of them can have more folders.
-func IsAt(a, b string) bool {
-	return strings.HasSuffix("/"+a, "/"+b) || strings.HasSuffix("/"+b, "/"+a)
+// IsAt reports whether a line is the line or in the file that a fault names. One of the two names can have more folders.
+func IsAt(line, named string) bool {
+	if !strings.Contains(named, ":") {
+		line, _, _ = strings.Cut(line, ":")
+	}
+	return strings.HasSuffix("/"+line, "/"+named) || strings.HasSuffix("/"+named, "/"+line)
 }

@@ -139,14 +139,24 @@ func (g *guest) decideAimed(p *point, hasFrames bool) (sleep time.Duration) {
 		line, _ = g.usersLine()
 	}
 	for _, x := range s.active {
-		if x.Line != "" && (line == x.Line || strings.HasSuffix(line, "/"+x.Line)) {
+		switch {
+		case x.Line == "":
+		case endsWithPath(line, x.Line):
 			sleep, s.direct[x.Line] = max(sleep, x.Duration), s.direct[x.Line] || !p.library
+		case endsWithPath(line[:max(strings.LastIndex(line, ":"), 0)], x.Line): // a whole file
+			sleep = max(sleep, x.Duration)
 		}
 	}
 	if sleep == 0 && s.longest > 0 && s.rand.IntN(s.gapOf(p)) == 0 {
 		sleep = s.draw(p, line, g.p.World().Now())
 	}
 	return g.record(line, sleep)
+}
+
+// endsWithPath reports whether a path ends with these folders and this file.
+func endsWithPath(path, end string) bool {
+	before, ends := strings.CutSuffix(path, end)
+	return ends && (before == "" || strings.HasSuffix(before, "/"))
 }
 
 // record tells the world about a stall, unless its duration is 0.
