@@ -158,6 +158,9 @@ func (s *Scenario) check() []problem {
 	if kind != nil && kind.Closed && s.Workload.Open() {
 		fail("workload.kind", "a client of workload %s has one operation at a time: leave out rate and stages", kind.Name)
 	}
+	if kind != nil && kind.Next == nil && s.Workload.Clients > 0 {
+		fail("workload.clients", "the scenario does not say what clients do: a program needs the field http, client or maelstrom")
+	}
 	if kind == nil {
 		fail("workload.kind", "%w", unknown(s.System.Name+" workload", s.Workload.Kind, s.System.kindNames()))
 	}
@@ -211,6 +214,8 @@ func (s *Scenario) checkCheck(name string) error {
 		return unknown("check", name, s.System.CheckNames())
 	case name == linearizable.Name && kind != nil && kind.Model == "":
 		return fmt.Errorf("workload %s has no model, so linearizable cannot judge it: choose other checks", kind.Name)
+	case name == progress.Name && s.Workload.Clients == 0 && kind != nil && kind.Next == nil:
+		return errors.New("the scenario has no clients, so progress cannot judge it")
 	case name == objectives.Name && len(s.Objectives) == 0:
 		return errors.New("the scenario has no objectives")
 	}

@@ -45,6 +45,7 @@ var exceptions = []exception{
 	{"nodes/systest/systest.go", "outside", "it runs go list to print the command that repeats a failure"},
 	{"internal/wasm/build.go", "outside", "it runs the Go compiler before a run begins"},
 	{"internal/wasm/memory.go", "sync", "worlds that run in parallel reuse the memory of programs that have ended"},
+	{"internal/wasm/memory_linux.go", "outside", "the memory of programs lies outside of Go's heap"},
 	{"nodes/program/client.go", "outside", "it uses package net/http only to encode requests and decode answers"},
 	{"checker/recorder.go", "clock sync", "the clients of a real system run in parallel and in real time"},
 	{"internal/steady/steady.go", "init", "it is imported for the effect of its init function"},

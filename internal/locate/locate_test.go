@@ -104,3 +104,19 @@ func TestPackageAndFolder(t *testing.T) {
 		}
 	}
 }
+
+func TestMovedFindsAllPrograms(t *testing.T) {
+	tree(t, programs)
+	const text = "programs: {env: {program: ./api, upgrade: ./api, env: {program: ./api}}}\nclient: {program: ./api}\n"
+	var file yaml.Node
+	if err := yaml.Unmarshal([]byte(text), &file); err != nil {
+		t.Fatal(err)
+	}
+	top := file.Content[0].Content
+	moved := Moved([]field{{top[0], top[1]}, {top[2], top[3]}}, "shop/a.yaml", "b.yaml")
+	top[1], top[3] = moved[0].Value, moved[1].Value
+	const want = "programs: {env: {program: ./shop/api, upgrade: ./shop/api, env: {program: ./api}}}\nclient: {program: ./shop/api}\n"
+	if got, err := yaml.Marshal(&file); string(got) != want {
+		t.Errorf("the copy is\n%s%v", got, err)
+	}
+}

@@ -50,25 +50,48 @@ func nearFile(path, file string) (string, bool) {
 // field is a field of a scenario file that describes its system.
 type field = struct{ Key, Value *yaml.Node }
 
-// Moved returns the fields of the scenario file from, for a copy in the file to. The copy finds the same program
+// Moved returns the fields of the scenario file from, for a copy in the file to. The copy finds the same programs
 // from any current folder. The folder of the copy must exist.
 func Moved[F ~field](fields []F, from, to string) []F {
-	i := slices.IndexFunc(fields, func(f F) bool { return field(f).Key.Value == "program" })
-	if i < 0 {
-		return fields
-	}
-	key, value := field(fields[i]).Key, *field(fields[i]).Value
-	program, _ := Program(value.Value, from)
-	if filepath.IsAbs(value.Value) || !isProgram(program) {
-		return fields
-	}
-	if near, ok := nearFile(value.Value, to); ok && same(near, program) {
-		return fields
-	}
-	value.Value = Relative(filepath.Dir(to), program)
 	moved := slices.Clone(fields)
-	moved[i] = F{key, &value}
+	for i, f := range fields {
+		key := field(f).Key
+		moved[i] = F{key, mover{from, to}.value(key.Value, field(f).Value)}
+	}
 	return moved
+}
+
+// mover has the path of a scenario file and that of its copy.
+type mover struct{ from, to string }
+
+// value returns a copy of the value of a field, with new paths for the programs in it.
+func (m mover) value(key string, n *yaml.Node) *yaml.Node {
+	moved := *n
+	moved.Content = slices.Clone(n.Content)
+	switch {
+	case key == "program" || key == "upgrade":
+		moved.Value = m.path(n.Value)
+	case n.Kind == yaml.MappingNode && key != "env" && key != "roles": // their keys are the user's words
+		for i := 0; i+1 < len(n.Content); i += 2 {
+			inner := n.Content[i].Value
+			if key == "programs" {
+				inner = "" // the name of a kind
+			}
+			moved.Content[i+1] = m.value(inner, n.Content[i+1])
+		}
+	}
+	return &moved
+}
+
+func (m mover) path(path string) string {
+	program, _ := Program(path, m.from)
+	if filepath.IsAbs(path) || !isProgram(program) {
+		return path
+	}
+	if near, ok := nearFile(path, m.to); ok && same(near, program) {
+		return path
+	}
+	return Relative(filepath.Dir(m.to), program)
 }
 
 // Relative returns the way from a folder to a path as the go command takes it, such as ./store or ../store.

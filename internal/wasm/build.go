@@ -58,7 +58,7 @@ var patches = []patch{
 }
 
 // Build compiles the main package pkg, seen from the folder dir, or loads the WebAssembly file of that name.
-func Build(dir, pkg string) (*Program, error) {
+func Build(dir, pkg string, tags ...string) (*Program, error) {
 	if dir = filepath.Join(dir, pkg); filepath.IsAbs(pkg) { // it may be in a module of its own
 		dir = pkg
 	}
@@ -69,7 +69,7 @@ func Build(dir, pkg string) (*Program, error) {
 		}
 		return Load(wasm)
 	}
-	wasm, err := compile(dir, pkg)
+	wasm, err := compile(dir, pkg, tags)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func Build(dir, pkg string) (*Program, error) {
 // toolchain is the Go installation that a module uses.
 type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
 
-func compile(dir, pkg string) ([]byte, error) {
+func compile(dir, pkg string, tags []string) ([]byte, error) {
 	cache, err := cacheDir()
 	if err != nil {
 		return nil, err
@@ -101,7 +101,8 @@ func compile(dir, pkg string) ([]byte, error) {
 	if err := tool.check(); err != nil {
 		return nil, err
 	}
-	command, env := "go", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOTMPDIR=" + cache}
+	command, env := "go", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOTMPDIR=" + cache}
+	env = append(env, "GOFLAGS=-trimpath -tags="+strings.Join(tags, ","))
 	if strings.HasPrefix(tool.GOROOT, tool.GOMODCACHE) {
 		// An overlay must not replace files in the module cache, where downloaded toolchains are.
 		link := filepath.Join(cache, tool.GOVERSION)
@@ -115,7 +116,7 @@ func compile(dir, pkg string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	to := filepath.Join(cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(dir), hash(dir)))
+	to := filepath.Join(cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(dir), hash(dir+strings.Join(tags, ","))))
 	if _, err := os.Stat(to); err != nil {
 		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute\n", pkg)
 	}

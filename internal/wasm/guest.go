@@ -184,6 +184,9 @@ func (o *output) print(g *guest) {
 		return
 	}
 	g.p.Print(line)
+	if g.options.Printed != nil {
+		g.options.Printed(g.p, line)
+	}
 	if line = strings.TrimSpace(line); line == "" {
 		return
 	}
@@ -256,7 +259,11 @@ func (g *guest) procExit(a []uint64) errno { panic(sys.NewExitError(uint32(a[0])
 func (g *guest) args() []string { return append([]string{g.p.Node().Name()}, g.options.Args...) }
 
 func (g *guest) env() []string {
-	return append([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=/"}, g.options.Env...)
+	env := append([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=/"}, g.options.Env...)
+	if g.options.Memory != 0 { // Go takes the first value of a variable
+		env = append(env, fmt.Sprintf("GOMEMLIMIT=%d", g.options.Memory/4*3))
+	}
+	return env
 }
 
 // putSizes and putTexts pass a list of texts, each with a final zero.
@@ -280,9 +287,17 @@ func (g *guest) putTexts(list []string, a []uint64) errno {
 	return 0
 }
 
+// dated converts a time on the clock of the node to the calendar of the program.
+func (g *guest) dated(t time.Time) time.Time {
+	if g.options.Date.IsZero() {
+		return t
+	}
+	return g.options.Date.Add(t.Sub(sim.Epoch))
+}
+
 func (g *guest) clockTimeGet(a []uint64) errno {
 	if a[0] == 0 {
-		g.put64(a[2], uint64(g.p.Now().Add(g.ahead()).UnixNano()))
+		g.put64(a[2], uint64(g.dated(g.p.Now().Add(g.ahead())).UnixNano()))
 	} else {
 		g.put64(a[2], uint64(g.monotonic()))
 	}

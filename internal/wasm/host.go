@@ -4,6 +4,7 @@ package wasm
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,9 +23,6 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// memoryLimit is the memory that a program can use, in pages of 64 KiB.
-const memoryLimit = 256 << 20 >> 16
-
 // Program is a compiled program. Any number of nodes and worlds can run it, also in parallel.
 type Program struct {
 	Digest string // of the file
@@ -41,7 +39,7 @@ func Load(wasm []byte) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(memoryLimit).WithDebugInfoEnabled(false)
+	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(mostMemory >> 16).WithDebugInfoEnabled(false)
 	if dir, err := cacheDir(); err == nil {
 		trim(dir, cacheSize)
 		if cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(dir, "machine")); err == nil {
@@ -138,7 +136,7 @@ func (g *guest) leave(stack []uint64) {
 
 // run runs the program to its end and returns its exit status.
 func (g *guest) run(prog *Program) (status uint32) {
-	ctx := withMemory(context.WithValue(context.Background(), guestKey{}, g))
+	ctx := withMemory(context.WithValue(context.Background(), guestKey{}, g), cmp.Or(g.options.Memory, defaultMemory))
 	module, err := prog.runtime.InstantiateModule(ctx, prog.code, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {
 		panic(fmt.Sprintf("program: %v", err))
@@ -165,13 +163,23 @@ type Options struct {
 	Args []string // after the program's name
 	Env  []string // "NAME=value"
 
+	Files  *Installation // of this node, or nil
+	Hosts  []Host        // besides the names of the nodes
+	Date   time.Time     // when the world starts; zero keeps the default
+	Memory int64         // in bytes; 0 means 256 MiB
+
 	RestartOnSuccess bool          // after exit status 0
 	RestartOnFailure bool          // after any other status, which otherwise ends the run as violated
 	RestartAfter     time.Duration // 0 means 100 ms, as with systemd
 
 	Network *maelstrom.Network // to which the standard input and output are connected, or nil
 	Started func(Process)      // called at each start, or nil
+
+	Printed func(p *sim.Proc, line string) // called after each line of the log, or nil
 }
+
+// Host is a further name of a node. Several nodes can have the same one.
+type Host struct{ Name, Node string }
 
 // Process is a program that a node has started.
 type Process struct{ g *guest }
@@ -182,6 +190,7 @@ func (p Process) Situation() string { return p.g.situation() }
 // Boot returns the boot function of a node that runs the program.
 func (prog *Program) Boot(o Options) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
+		o.Files.install(p)
 		g := newGuest(p, &o)
 		if o.Started != nil {
 			o.Started(Process{g})

@@ -7,32 +7,58 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// buffers are the memories of programs that have ended, filled with zeros. Most programs end by a fault
-// soon after their start, and getting new memory was half of the cost of that.
-var buffers sync.Pool
+// The memory that a program can use, in bytes.
+const (
+	defaultMemory = 256 << 20
+	mostMemory    = 2 << 30
+)
 
-func withMemory(ctx context.Context) context.Context {
-	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(func(_, _ uint64) experimental.LinearMemory {
-		b, _ := buffers.Get().([]byte)
-		return &memory{b[:0]}
+// unused are the memories of programs that have ended, by their capacity. They are empty and take only addresses.
+// They are never unmapped, so a slice of one stays valid.
+var unused = struct {
+	sync.Mutex
+	bySize map[int][][]byte
+}{bySize: map[int][][]byte{}}
+
+// withMemory lets a program grow up to a limit, or not at all if it begins with more.
+func withMemory(ctx context.Context, limit int64) context.Context {
+	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(func(initial, _ uint64) experimental.LinearMemory {
+		size := int(max(limit, int64(initial)))
+		unused.Lock()
+		defer unused.Unlock()
+		if list := unused.bySize[size]; len(list) > 0 {
+			unused.bySize[size] = list[:len(list)-1]
+			return &memory{list[len(list)-1], size}
+		}
+		return &memory{reserve(size), size}
 	}))
 }
 
 // memory is the memory of one program.
-type memory struct{ b []byte }
+type memory struct {
+	b     []byte
+	limit int
+}
 
+// Reallocate returns nil beyond the limit. The program then runs out of memory.
 func (m *memory) Reallocate(size uint64) []byte {
-	if size > uint64(cap(m.b)) {
-		b := make([]byte, size, 2*size)
-		copy(b, m.b)
-		m.b = b
+	if size > uint64(m.limit) {
+		return nil
+	}
+	if size > uint64(cap(m.b)) { // only without reserved addresses
+		m.b = append(make([]byte, 0, min(2*size, uint64(m.limit))), m.b...)
 	}
 	m.b = m.b[:size]
 	return m.b
 }
 
 func (m *memory) Free() {
-	clear(m.b)
-	buffers.Put(m.b)
+	b := m.b
 	m.b = nil
+	if cap(b) != m.limit || !release(b) {
+		return
+	}
+	unused.Lock()
+	defer unused.Unlock()
+	unused.bySize[m.limit] = append(unused.bySize[m.limit], b[:0])
 }

@@ -72,6 +72,9 @@ func (g *guest) systemFile(name string) (content string, ok bool) {
 		for i, n := range g.p.World().Nodes() {
 			fmt.Fprintf(&s, "%s %s\n", number(i), n.Name())
 		}
+		for _, h := range g.options.Hosts {
+			fmt.Fprintf(&s, "%s %s\n", ipOf(g.p.World().Lookup(h.Node)), h.Name)
+		}
 		return s.String(), true
 	case "etc/nsswitch.conf":
 		return "hosts: files\n", true

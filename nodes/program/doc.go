@@ -27,6 +27,30 @@
 // Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
 // "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
 //
+// Without http, the servers run without clients.
+//
+// # Real servers
+//
+// These fields describe a server that needs more. docs/07-real-servers.md explains them.
+//
+//	program: example.com/db/cmd/db@v1.2.0   # an import path with a version, which is the knob version
+//	upgrade: v1.3.0                         # the program after "do upgrade n1", until "do downgrade n1"
+//	build-tags: [netgo]
+//	files: {/etc/db.conf: ./db.conf}        # on the disk before the first start
+//	hosts: ["{name}.db.svc"]                # further names of each server
+//	memory: 512MiB
+//	disk: 2GiB
+//	date: 2026-03-29                        # when the run begins
+//	roles: {leader: became leader}          # the server that printed this last, for "isolate leader"
+//
+// {each: {name}=http://{name:2380}} repeats a text for each server, with commas. {knob:LOG_LEVEL} is the value of a
+// knob. The field programs has several kinds of servers, each with these fields except date and roles:
+//
+//	programs:
+//	  api: {program: ./api, args: ["{all db:5432}"]}  # one server, named api
+//	  db: {program: ./db, replicas: 3}                # db1, db2 and db3; the name db stands for all
+//	front: [api]                                      # the kinds that clients talk to; by default, all
+//
 // The command orrery new --program ./cmd/server drafts such a file.
 //
 // # Maelstrom
@@ -74,8 +98,8 @@
 //   - The host name is the name of the node. The names of all nodes resolve to addresses: 10.0.0.1 is the
 //     first node of the world. Other names do not exist.
 //   - TCP and UDP between the nodes. Node.Terminate sends SIGTERM.
-//   - An empty disk with the folder /tmp. It survives crashes as sim.Disk describes. In scenarios, it has 512 MiB.
-//   - One core, and 256 MiB of memory. The default of GOGC is 400, which makes runs faster.
+//   - An empty disk with the folder /tmp. It survives crashes as sim.Disk describes. In scenarios, it has 512 MiB by default.
+//   - One core, and by default 256 MiB of memory. The default of GOGC is 400, which makes runs faster.
 //   - The arguments and variables in Options. It cannot reach anything on the machine that runs the
 //     simulation.
 //

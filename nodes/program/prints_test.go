@@ -48,7 +48,7 @@ func TestBadPrints(t *testing.T) {
 	for text, want := range map[string]string{
 		"[a]": "expected a mapping", "{always: a}": "never or sometimes", "{never: [a: b]}": "in quotes", "{never: ''}": "a part",
 	} {
-		if errs := printsOf(t, text).errors; len(errs) != 1 || !strings.Contains(errs[0].Text, want) {
+		if errs := printsOf(t, text).Errors; len(errs) != 1 || !strings.Contains(errs[0].Text, want) {
 			t.Errorf("%s: %v, expected %q", text, errs, want)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/internal/wasm"
-	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -52,9 +51,6 @@ type Options struct {
 	// exit status is not 0, the run ends as violated, with the last lines that it printed.
 	Restart      Restart
 	RestartAfter time.Duration // 0 means 100 ms, as with systemd
-
-	network *maelstrom.Network // to which the standard input and output are connected, or nil
-	started func(wasm.Process) // called at each start, or nil
 }
 
 // Restart is a restart policy, as in Compose files.
@@ -75,7 +71,5 @@ func (prog *Program) Boot(o Options) func(p *sim.Proc) {
 		RestartOnSuccess: o.Restart == Always,
 		RestartOnFailure: o.Restart == Always || o.Restart == OnFailure,
 		RestartAfter:     o.RestartAfter,
-		Network:          o.network,
-		Started:          o.started,
 	})
 }

@@ -22,7 +22,7 @@ func parse(text string) (*scenarios.Scenario, error) {
 func TestMistakes(t *testing.T) {
 	const rest = "\nscenario: x\nrun: 1s\n"
 	for _, c := range []struct{ text, want string }{
-		{"program: ./server", `x.yaml:1:10: field "http" is missing, a program needs it`},
+		{"program: testdata/c/echo.wasm\nworkload: {clients: 2}", `x.yaml:2:21: the scenario does not say what clients do`},
 		{"http: {read: GET :80/, write: PUT :80/}", `x.yaml:1:7: field "program" is missing, a program needs it`},
 		{"program: x\nreplicas: none", "x.yaml:2:11: replicas: expected a number from 1 to 100"},
 		{"program: x\nargs: [\"{nam}\"]", "x.yaml:2:8: there is no placeholder {nam}, only {name}, {number}, {others} and {all}"},
@@ -40,13 +40,6 @@ func TestMistakes(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s\nthe error is\n%v\nwant\n%s", c.text, err, c.want)
 		}
-	}
-}
-
-func TestExpand(t *testing.T) {
-	got := expand("{name} {number} {name:80} {others} {all:80} {x}", "b", []string{"a", "b", "c"})
-	if want := "b 2 b:80 a,c a:80,b:80,c:80 {x}"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

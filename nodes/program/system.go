@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/deploy"
 	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
@@ -52,12 +53,9 @@ func countStarts(r *scenarios.Run) int {
 	return starts
 }
 
-// deployment is a program with everything that the scenario file says about it. Runs do not change it.
+// deployment is everything that the scenario file says about its programs. Runs do not change it.
 type deployment struct {
-	*Program
-	options Options // except Args and Env, which depend on the node
-	args    []string
-	env     []string // names of the variables; their values are knobs
+	servers *deploy.Deployment
 	ready   *request
 	http    map[string]*request // by operation
 	refused []int               // statuses that mean: certainly not done
@@ -71,29 +69,33 @@ type request struct{ method, target, body string }
 
 // state is what the clients of a run share.
 type state struct {
-	ready  bool
-	guests map[string]wasm.Process // by server: the program that it has started last
+	*deploy.Running
+	ready bool
 }
 
 // describe returns the system of a program.
 func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
-	r := &parser{file: file, deployment: &deployment{http: map[string]*request{}}}
+	r := &parser{Reader: deploy.Reader{File: file}, deployment: &deployment{http: map[string]*request{}}}
 	s := base()
 	r.read(fields, s)
-	d := scenarios.Description{System: s, Workload: workload.Defaults, Errors: r.errors, Warnings: r.warnings}
+	d := scenarios.Description{System: s, Workload: workload.Defaults, Errors: r.Errors, Warnings: r.Warnings}
 	if len(s.Workloads) > 0 {
 		d.Workload.Kind = s.Workloads[0]
 	}
-	if s.Place = r.place; r.maelstrom == nil {
-		s.Connect = r.connect
-	} else {
+	switch s.Place = r.place; {
+	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
+	case len(s.Workloads) > 0:
+		s.Connect = r.connect
+	default:
+		s.Kinds = []workload.Kind{{Name: "none", Help: "the servers run without clients"}}
+		d.Workload.Kind, d.Workload.Clients = "none", 0
 	}
 	return d
 }
 
 func (d *deployment) place(c *scenarios.Cluster) {
-	all := &state{guests: map[string]wasm.Process{}}
+	all := &state{}
 	c.SetState(all)
 	for _, p := range d.prints {
 		p.watch(c.World())
@@ -102,22 +104,8 @@ func (d *deployment) place(c *scenarios.Cluster) {
 	if d.maelstrom != nil {
 		network = d.maelstrom.Start(c)
 	}
-	for _, name := range c.Servers() {
-		o := d.options
-		o.network, o.started = network, func(g wasm.Process) { all.guests[name] = g }
-		for _, arg := range d.args {
-			o.Args = append(o.Args, expand(arg, name, c.Servers()))
-		}
-		for _, variable := range d.env {
-			o.Env = append(o.Env, variable+"="+expand(c.Values[variable], name, c.Servers()))
-		}
-		// A crash leaves what it leaves on ext4, which most servers have.
-		c.World().Node(name, d.Boot(o)).SetDisk(sim.DiskConfig{Capacity: diskSize, Ext4: true})
-	}
+	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = network })
 }
-
-// diskSize keeps a program that never stops to write from filling the memory of the simulation.
-const diskSize = 512 << 20
 
 const notFound = 404
 
@@ -132,7 +120,7 @@ type session struct {
 
 func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
 	d.awaitReady(c, p)
-	s := &session{deployment: d, servers: c.Servers()}
+	s := &session{deployment: d, servers: c.State().(*state).FrontServers()}
 	for i := range c.World().Nodes() { // clients begin with different servers
 		if c.World().Nodes()[i] == p.Node() {
 			s.at = i % len(s.servers)
@@ -167,10 +155,10 @@ func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc) {
 		return err == nil && status/100 == 2
 	}
 	for start := p.Elapsed(); !all.ready; p.Sleep(every) {
-		i := slices.IndexFunc(c.Servers(), func(server string) bool { return !isReady(server) })
+		i := slices.IndexFunc(all.FrontServers(), func(server string) bool { return !isReady(server) })
 		if all.ready = all.ready || i < 0; !all.ready && p.Elapsed()-start > patience {
-			server := c.Servers()[i]
-			p.Fail("program", "%s is not ready after %v: %s. %s", server, patience, why, all.guests[server].Situation())
+			server := all.FrontServers()[i]
+			p.Fail("program", "%s is not ready after %v: %s. %s", server, patience, why, all.Situation(server))
 		}
 	}
 }

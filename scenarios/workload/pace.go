@@ -113,6 +113,9 @@ func (s *Spec) checkLoop(check func(ok bool, field, format string, args ...any))
 
 // Summary describes the workload in one line.
 func (s *Spec) Summary() string {
+	if s.Clients == 0 {
+		return "no clients"
+	}
 	loop := fmt.Sprintf("closed loop with %v think time", s.Every)
 	switch {
 	case len(s.Stages) > 0:

@@ -20,7 +20,7 @@ import (
 // Spec describes the clients and their load.
 type Spec struct {
 	Kind    string        // see [Kinds]
-	Clients int           // number of clients
+	Clients int           // number of clients; 0 only for the kind "none"
 	Keys    int           // number of keys: k0, k1, ...
 	Every   time.Duration // closed loop: mean think time; each one is between half and one and a half of it
 	Rate    float64       // open loop, if positive: operations per second of all clients
@@ -262,7 +262,8 @@ func (s *Spec) Check() error {
 			errs = append(errs, &Error{field, fmt.Sprintf(format, args...)})
 		}
 	}
-	check(s.Clients >= 1 && s.Clients < clientsBound, "clients", "clients is %d, expected 1 to %d", s.Clients, clientsBound-1)
+	check(s.Clients >= 1 && s.Clients < clientsBound || s.Clients == 0 && s.Kind == "none",
+		"clients", "clients is %d, expected 1 to %d", s.Clients, clientsBound-1)
 	check(s.Keys >= 1 && s.Keys <= 1_000_000, "keys", "keys is %d, expected 1 to 1000000", s.Keys)
 	check(s.Every > 0 && s.Every <= longest || s.Every == 0 && s.Open(), "every", "every is %v, expected a positive duration of at most %s", s.Every, longestText)
 	s.checkLoop(check)

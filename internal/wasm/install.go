@@ -1,0 +1,66 @@
+package wasm
+
+import (
+	"path"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// Installation has files that one node puts on its disk before the first start of its program, and again after the disk
+// was wiped. They are ordinary files from then on. The zero value has none.
+type Installation struct {
+	files []installedFile
+	done  bool
+}
+
+type installedFile struct{ name, content string }
+
+// Add adds a file, and the folders in its path.
+func (in *Installation) Add(name, content string) {
+	in.files = append(in.files, installedFile{strings.TrimPrefix(path.Join("/", name), "/"), content})
+}
+
+// install returns when all files are durable. It waits for the end of faults of the disk.
+func (in *Installation) install(p *sim.Proc) {
+	const pause, patience = 100 * time.Millisecond, time.Minute
+	if in == nil || in.done && len(p.Files()) > 0 {
+		return
+	}
+	in.done = false
+	for start, first := p.Elapsed(), true; !in.done; first = false {
+		err := in.write(p)
+		if in.done = err == nil; in.done {
+			return
+		}
+		if first {
+			p.Print("cannot install the files: " + err.Error())
+		}
+		if p.Elapsed()-start > patience {
+			p.Fail("program", "%s cannot install its files: %v", p.Node().Name(), err)
+		}
+		p.Sleep(pause)
+	}
+}
+
+func (in *Installation) write(p *sim.Proc) error {
+	for _, file := range in.files {
+		for dir := parent(file.name); dir != "" && dir != "tmp"; dir = parent(dir) {
+			if _, err := p.Open(dir + "/"); err != nil {
+				return err
+			}
+		}
+		f, err := p.Open(file.name)
+		if err != nil {
+			return err
+		}
+		if err := f.WriteAt(p, []byte(file.content), 0); err != nil {
+			return err
+		}
+		if err := f.Sync(p); err != nil {
+			return err
+		}
+	}
+	return p.SyncDir()
+}
