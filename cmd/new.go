@@ -15,25 +15,30 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/serve"
 	"github.com/orrery-sim/orrery/nodes/echo"
 )
 
 func (p program) newCommand() *cobra.Command {
-	source := ""
+	source, client := "", ""
 	c := &cobra.Command{
-		Use:   "new NAME | new --program PATH",
+		Use:   "new NAME | new --program PATH | new --client DIR",
 		Short: "test a program you have, or create a system of your own",
 		Long: `With --program, draft a scenario file for a program that you have: a Go main package, or a file in
 WebAssembly. The program runs unchanged on simulated machines, and comments in the file mark guesses.
+PATH can also be an import path with a version.
+
+With --client, draft a program that carries out operations with the client library of a server.
 
 With a name, create a folder with a small system in Go: its code, scenarios, checks, mutants and tests.
 In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks and plays it.`,
 		Example: p.examples(
 			example{"new --program server", "write server.yaml for the package main in the folder server"},
+			example{"new --program example.com/db@v1.2.3 --client client", "write db.yaml, and a client program in the folder client"},
 			example{"new lock", "create the folder lock"},
 		),
 		Args: func(c *cobra.Command, args []string) error {
-			if source == "" {
+			if source == "" && client == "" {
 				return one("a name, or --program", "lock")(c, args)
 			} else if len(args) > 0 {
 				return fmt.Errorf("new takes a name or --program, not both: %s", args[0])
@@ -41,6 +46,9 @@ In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks 
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
+			if client != "" {
+				return p.draftClient(c, source, client)
+			}
 			if source != "" {
 				return p.draft(c, source)
 			}
@@ -74,16 +82,31 @@ In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks 
 		},
 	}
 	c.Flags().StringVar(&source, "program", "", "`PATH` draft a scenario file for this Go main package or .wasm file")
+	c.Flags().StringVar(&client, "client", "", "`DIR` draft a client program in this folder")
 	return c
 }
 
-// draft writes a scenario file for a program.
-func (p program) draft(c *cobra.Command, source string) error {
+// draftClient writes a client program, and a scenario file unless source is "". On an error it leaves nothing.
+func (p program) draftClient(c *cobra.Command, source, client string) error {
+	if err := serve.Draft(client); err != nil {
+		return err
+	}
+	if source != "" {
+		if err := p.draft(c, source, client); err != nil {
+			return errors.Join(err, os.RemoveAll(client))
+		}
+	}
+	fmt.Fprintf(c.OutOrStdout(), "created %s: fill in the calls of the server's library\n", filepath.Join(client, "main.go"))
+	return nil
+}
+
+// draft writes a scenario file for a program, and perhaps for its client.
+func (p program) draft(c *cobra.Command, source string, client ...string) error {
 	system, err := p.systems.System("program")
 	if err != nil {
 		return errors.New("this command line knows only systems of its own\nhint: go run " + ourModule + "/cmd/orrery new --program " + source)
 	}
-	text, err := system.Import(source)
+	text, err := system.Import(append([]string{source}, client...)...)
 	if err == nil && text == nil {
 		err = fmt.Errorf("%s is not a program: expected a folder with package main, or a .wasm file", source)
 	}

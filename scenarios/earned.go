@@ -44,6 +44,9 @@ func (r *Run) earn(rep *Report) {
 			why += "; a longer settle gives the system time to recover"
 		}
 	}
+	if all, _ := r.Workload.Unread(); all && why == "" {
+		why = "no last read succeeded, so lost data would not show"
+	}
 	if why != "" {
 		rep.status, rep.Status, rep.Reason = sim.Unknown, sim.Unknown.String(), why
 		return
@@ -101,6 +104,9 @@ func (r *Run) blindSpots(rep *Report) []string {
 	}
 	if rep.hitNothing() {
 		list = append(list, noHit)
+	}
+	if all, servers := r.Workload.Unread(); !all && len(servers) > 0 {
+		list = append(list, "the last reads did not get through "+strings.Join(servers, ", ")+", so data lost only there would not show")
 	}
 	if rep.Outage > rep.At/2 {
 		list = append(list, "no client got an answer for most of the run")

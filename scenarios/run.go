@@ -121,12 +121,16 @@ func prepareRun(s *Scenario, o Options) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
+	s, calm := s.fromStart(o, values)
+	if calm != nil {
+		defer calm.Close()
+	}
 	r, wrong := place(s, o, values)
 	if wrong = append(wrong, r.addFaults()...); wrong != nil {
 		r.Close()
 		return nil, s.located(wrong)
 	}
-	r.drawStorm()
+	r.drawStorm(calm)
 	r.faults = withSteps(slices.Concat(s.Faults, r.storm, o.Faults))
 	for i, f := range r.faults[len(s.Faults):] {
 		for _, e := range r.faultErrors(f, r.Faults.Add(f)) {
@@ -175,7 +179,7 @@ func (o *Options) Extend(s *Scenario) *Scenario {
 	longer := *s
 	longer.Labels = slices.Concat(s.Labels, o.Labels)
 	if o.For != 0 {
-		longer.Run = o.For
+		longer.Run = s.moved + o.For
 	}
 	return &longer
 }
@@ -231,7 +235,7 @@ func (r *Run) addFaults() []problem {
 
 // checkStorm returns what is wrong with the storm.
 func (r *Run) checkStorm() []problem {
-	storm, end := r.Scenario.Storm, r.Scenario.Run
+	storm, end := r.Scenario.Storm, r.Scenario.Run-r.Scenario.moved
 	if storm == nil {
 		return nil
 	}
@@ -247,20 +251,22 @@ func (r *Run) checkStorm() []problem {
 }
 
 // drawStorm draws the faults of the storm. It first runs the system for a while without faults, so
-// that the storm has only faults that can affect it.
-func (r *Run) drawStorm() {
+// that the storm has only faults that can affect it. The run c has done that until the start, or is nil.
+func (r *Run) drawStorm(c *Run) {
 	const calm = 3 * time.Second
 	s := r.Scenario
 	if s.Storm == nil {
 		return
 	}
 	if s.Storm.Dense {
-		r.Faults.AddStorm(s.Storm, s.Run)
+		r.startDenseStorm()
 		return
 	}
-	c, _ := place(s, r.Options, r.Cluster.Values)
-	defer c.Close()
-	c.World.Run(calm)
+	if c == nil {
+		c, _ = place(s, r.Options, r.Cluster.Values)
+		defer c.Close()
+	}
+	c.World.Run(s.moved + calm - c.World.Now())
 	storm := *s.Storm
 	if storm.Roles == nil {
 		storm.Roles = []string{} // nil would mean all
@@ -270,7 +276,7 @@ func (r *Run) drawStorm() {
 			}
 		}
 	}
-	r.storm = storm.Draw(c.Cluster, s.Run)
+	r.storm = later(storm.Draw(c.Cluster, s.Run-s.moved), s.moved)
 }
 
 // Schedule returns all faults of the run, from the scenario, its storm and the options. A

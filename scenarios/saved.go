@@ -21,7 +21,7 @@ func (r *Run) Saved() *Scenario {
 	if s.System.hasStalls() { // also if it is the default: see defaultStalls
 		s.Knobs[stalls.Knob] = r.Cluster.Values[stalls.Knob]
 	}
-	s.fixed, s.drawn = nil, nil
+	s.fixed, s.drawn, s.moved = nil, nil, 0
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm
 	return &s
 }

@@ -56,6 +56,9 @@ type Scenario struct {
 	describer   *System     // the system that has read these fields
 	driven      *Driven     // nil unless the run drives itself
 
+	start *time.Duration // from which Faults, Storm and Run count; nil leaves it to [System.Ready]
+	moved time.Duration  // the start, after a run has added it to Faults and Run
+
 	fixed []string     // the aspects of the world that a dense storm does not draw
 	drawn []drawnValue // nil unless this is the world of one seed
 }
@@ -143,6 +146,9 @@ func (s *Scenario) check() []problem {
 	}
 	if s.Run <= 0 || s.Run > longest {
 		fail("run", "%s, expected a positive duration of at most %s", durationText(s.Run), durationText(longest))
+	}
+	if s.start != nil && (*s.start < 0 || *s.start > longest) {
+		fail("start", "%s, expected a duration from 0s to %s", durationText(*s.start), durationText(longest))
 	}
 	if s.Settle < 0 || s.Settle > longest {
 		fail("settle", "%s, expected a duration from 0s to %s", durationText(s.Settle), durationText(longest))

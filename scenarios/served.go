@@ -28,6 +28,9 @@ type attributed struct {
 
 func (r *Run) connect(p *sim.Proc) workload.Session {
 	s := r.Scenario.System.Connect(r.Cluster, p)
+	if each, ok := s.(workload.Spread); ok {
+		return spread{each, r}
+	}
 	if a, ok := s.(workload.Attributed); ok {
 		return attributed{a, r}
 	}
@@ -41,6 +44,17 @@ func (a attributed) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (chec
 		a.run.served = addServed(a.run.served, Served{op.Name, a.run.Cluster.roleOf(a.Server()), 1})
 	}
 	return value, outcome
+}
+
+// spread is [attributed] for a [workload.Spread].
+type spread struct {
+	workload.Spread
+	run *Run
+}
+
+// Do implements [workload.Session].
+func (s spread) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
+	return attributed{s.Spread, s.run}.Do(p, op, timeout)
 }
 
 // roleOf returns the first role that a server has now, or else its name.

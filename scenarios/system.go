@@ -66,6 +66,9 @@ type System struct {
 	Place func(c *Cluster)
 	// Connect returns the connection of one client.
 	Connect func(c *Cluster, p *sim.Proc) workload.Session
+	// Ready reports whether the system has started and all clients can begin. Faults and [Scenario.Run] count from
+	// the next whole second, which a run without faults finds first. With nil, they count from 0.
+	Ready func(c *Cluster) bool
 	// Services returns measures of each service of a finished run, for a system that consists of
 	// several. It can be nil.
 	Services func(r *Run) []Service

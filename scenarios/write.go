@@ -63,6 +63,9 @@ func (s *Scenario) YAML() []byte {
 	if !slices.Equal(s.Checks, s.defaultChecks()) {
 		m.add("checks", list(s.Checks))
 	}
+	if s.start != nil {
+		m.text("start", durationText(*s.start))
+	}
 	m.text("run", durationText(s.Run))
 	m.text("settle", durationText(s.Settle))
 	m.text("expect", s.Expect.String())

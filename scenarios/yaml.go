@@ -213,6 +213,7 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 		"storm":    note("storm", func(v *yaml.Node) { r.storm(v, s) }),
 		"checks":   note("checks", func(v *yaml.Node) { r.texts(v, &s.Checks) }),
 		"run":      note("run", func(v *yaml.Node) { scan(r, v, &s.Run) }),
+		"start":    note("start", func(v *yaml.Node) { s.start = new(time.Duration); scan(r, v, s.start) }),
 		"settle":   note("settle", func(v *yaml.Node) { scan(r, v, &s.Settle) }),
 		"expect":   note("expect", func(v *yaml.Node) { r.status(v, &s.Expect) }),
 		"seed":     note("seed", func(v *yaml.Node) { s.Seed = new(uint64); scan(r, v, s.Seed) }),

@@ -64,6 +64,7 @@ var Fields = []Field{
 	{"checks", "all that apply", "a list of the checks that judge a run"},
 	{"objectives", "", `a list of limits, such as "p(95) < 500ms during faults" or "failed < 1% for web.buy"`},
 	{"run", "30s", "the virtual time after which all faults end"},
+	{"start", "0s, or when client programs are ready", "the time from which faults, storm and run count"},
 	{"settle", "5s", "how long clients go on after that, so that checks see whether the system recovers"},
 	{"expect", "ok", "the outcome that counts as success: ok, violated, unknown, stuck or crashed"},
 	{"check", "", "the check that must fail, if expect is violated or stuck"},

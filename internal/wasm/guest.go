@@ -57,7 +57,8 @@ type guest struct {
 	last           []string // lines that the program has printed, or the first ones of its crash
 	crashes        bool
 	ended          bool
-	node           *maelstrom.Node // gets the lines of the standard output, or nil
+	node           *maelstrom.Node   // gets the lines of the standard output, or nil
+	receive        func(line string) // the same, for a client program
 }
 
 func newGuest(p *sim.Proc, o *Options) *guest {
@@ -183,12 +184,20 @@ func (o *output) print(g *guest) {
 		g.node.Print(g.p, line)
 		return
 	}
+	if g.receive != nil && o == g.stdout {
+		g.receive(line)
+		return
+	}
 	g.p.Print(line)
 	if g.options.Printed != nil {
 		g.options.Printed(g.p, line)
 	}
 	if line = strings.TrimSpace(line); line == "" {
 		return
+	}
+	const widest = 240 // bytes; servers log long lines of JSON
+	if len(line) > widest {
+		line = strings.ToValidUTF8(line[:widest], "") + "..."
 	}
 	if !g.crashes && (strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")) {
 		g.crashes = true

@@ -27,7 +27,7 @@
 // Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
 // "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
 //
-// Without http, the servers run without clients.
+// Without http or client, the servers run without clients.
 //
 // # Real servers
 //
@@ -50,6 +50,15 @@
 //	  api: {program: ./api, args: ["{all db:5432}"]}  # one server, named api
 //	  db: {program: ./db, replicas: 3}                # db1, db2 and db3; the name db stands for all
 //	front: [api]                                      # the kinds that clients talk to; by default, all
+//
+// If a server has a protocol of its own, a program with its library replaces ready and http. It runs on the node of each
+// client, reads operations of any workload as lines of JSON, and prints their results. orrery new --client DIR drafts it.
+//
+//	client:
+//	  program: ./client        # args, env, files, build-tags, memory and restart are as for servers
+//	  args: ["{all:4222}"]     # for the last reads, it starts again with each server alone
+//	  ready-within: 90s        # 1m by default; faults count from the second after all clients are ready
+//	  isolation: serializable  # only for the workloads transactions and comments
 //
 // The command orrery new --program ./cmd/server drafts such a file.
 //

@@ -22,7 +22,7 @@ type parser struct {
 
 func (r *parser) fail(n *yaml.Node, format string, args ...any) { r.Fail(n, format, args...) }
 
-var fieldNames = slices.Concat(deploy.FieldNames, []string{"ready", "http", "maelstrom", "prints"})
+var fieldNames = slices.Concat(deploy.FieldNames, []string{"ready", "http", "client", "maelstrom", "prints"})
 
 // read reads all fields, and builds the programs if they are correct.
 func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
@@ -39,6 +39,8 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 			r.ready = r.request(n, r.text(n, "ready", "a request such as GET :8080/health"))
 		case "http":
 			r.readHTTP(n, s)
+		case "client":
+			r.readDriver(n, s)
 		case "prints":
 			r.readPrints(n)
 		case "maelstrom":
@@ -55,6 +57,12 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 // checkClients finds fields about the clients that contradict each other.
 func (r *parser) checkClients(fields map[string]*yaml.Node, s *scenarios.System) {
 	switch {
+	case fields["client"] != nil:
+		for _, name := range []string{"http", "ready", "maelstrom"} {
+			if fields[name] != nil {
+				r.fail(fields[name], "a program has the field %q or the field client, not both", name)
+			}
+		}
 	case fields["maelstrom"] != nil:
 		if s.Worlds.Nodes != nil {
 			r.fail(fields["replicas"], "replicas: expected one number, because the workloads of Maelstrom depend on it")
@@ -79,7 +87,13 @@ func (r *parser) build(fields map[string]*yaml.Node, s *scenarios.System) {
 			r.fail(fields["http"], "%s has no server: %s", k.Program.Path, expected)
 		}
 	}
-	deploy.Identify(s, r.servers.Kinds...)
+	kinds := r.servers.Kinds
+	if r.driver != nil {
+		if kinds = append(slices.Clip(kinds), r.driver.Kind); !r.Build(r.driver.Kind) {
+			return
+		}
+	}
+	deploy.Identify(s, kinds...)
 }
 
 // readMaelstrom comes after the number of replicas, because each is a target of the clients.

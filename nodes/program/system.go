@@ -61,6 +61,7 @@ type deployment struct {
 	refused []int               // statuses that mean: certainly not done
 	prints  []printed
 
+	driver    *driver             // instead of ready, http and refused; or nil
 	maelstrom *maelstrom.Workload // instead of ready, http and refused; or nil
 }
 
@@ -70,7 +71,8 @@ type request struct{ method, target, body string }
 // state is what the clients of a run share.
 type state struct {
 	*deploy.Running
-	ready bool
+	ready   bool
+	clients map[string]*client // that run a program
 }
 
 // describe returns the system of a program.
@@ -85,6 +87,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 	switch s.Place = r.place; {
 	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
+	case r.driver != nil:
 	case len(s.Workloads) > 0:
 		s.Connect = r.connect
 	default:
@@ -95,7 +98,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 }
 
 func (d *deployment) place(c *scenarios.Cluster) {
-	all := &state{}
+	all := &state{clients: map[string]*client{}}
 	c.SetState(all)
 	for _, p := range d.prints {
 		p.watch(c.World())

@@ -22,6 +22,9 @@ type Run struct {
 	ops     []checker.Operation
 
 	recorded func() []checker.Operation // by others, or nil
+
+	unread  bool     // a spread session has got no answer to any last read
+	unasked []string // servers through which it has not read every key
 }
 
 // Recorded returns a run without clients, whose operations come from ops. They must be sorted
@@ -143,7 +146,6 @@ func (r *Run) finish(p *sim.Proc, g *Client) {
 	if g.number != 0 {
 		return
 	}
-	const patience, most = 5, 100
 	if r.kind.Quiet > 0 {
 		p.Sleep(r.kind.Quiet)
 	}
@@ -151,15 +153,42 @@ func (r *Run) finish(p *sim.Proc, g *Client) {
 		return
 	}
 	session := r.connect(p)
-	failures := 0
-	for i := 0; i < min(r.spec.Keys, most) && failures < patience; {
-		if _, outcome := r.do(p, session, g, p.Name(), Op{Name: r.kind.Last, Key: r.kind.key(i)}); outcome == checker.OutcomeOK {
-			i++
+	read, _ := r.readAll(p, session, g)
+	spread, ok := session.(Spread)
+	if !ok {
+		return
+	}
+	for _, server := range spread.Servers() {
+		complete := false
+		spread.Through(p, server, r.spec.Timeout, func(session Session) {
+			var more int
+			more, complete = r.readAll(p, session, g)
+			read += more
+		})
+		if !complete {
+			r.unasked = append(r.unasked, server)
+		}
+	}
+	r.unread = read == 0
+}
+
+// readAll returns the number of keys on which the last operation has succeeded, and whether these are all.
+func (r *Run) readAll(p *sim.Proc, session Session, g *Client) (read int, complete bool) {
+	const patience, most = 5, 100
+	keys := min(r.spec.Keys, most)
+	for failures := 0; read < keys && failures < patience; {
+		if _, outcome := r.do(p, session, g, p.Name(), Op{Name: r.kind.Last, Key: r.kind.key(read)}); outcome == checker.OutcomeOK {
+			read++
 		} else {
 			failures++
 		}
 	}
+	return read, read == keys
 }
+
+// Unread reports whether all last reads of a [Spread] session have failed. It also returns the servers through which the
+// session has not read every key.
+func (r *Run) Unread() (all bool, servers []string) { return r.unread, r.unasked }
 
 // do carries out one operation and records it.
 func (r *Run) do(p *sim.Proc, session Session, g *Client, client string, op Op) (checker.Value, checker.Outcome) {

@@ -116,6 +116,17 @@ type Attributed interface {
 	Server() string
 }
 
+// Spread is a session that can also reach each server by itself. The last reads then go through every server too,
+// because a replica that has lost data shows it only to its own clients.
+type Spread interface {
+	Attributed
+	// Servers returns the servers for the last reads.
+	Servers() []string
+	// Through calls use with a session that asks only one server, unless there is no way to do so. The timeout is that
+	// of an operation.
+	Through(p *sim.Proc, server string, timeout time.Duration, use func(Session))
+}
+
 // clientsBound is greater than the number of any client.
 const clientsBound = 1000
 

@@ -14,8 +14,14 @@ import (
 )
 
 // Scenario drafts the scenario file of a program: a folder with package main, or a WebAssembly file. The result is
-// nil if the path is neither.
+// nil if the path is neither. The program can also be an import path with a version. A second path can be a drafted client.
 func Scenario(paths ...string) ([]byte, error) {
+	if len(paths) == 2 && isClient(paths[1]) {
+		return forServer(paths[0], paths[1])
+	}
+	if len(paths) == 1 && isModule(paths[0]) {
+		return forServer(paths[0], "")
+	}
 	if len(paths) != 1 {
 		return nil, nil
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -19,6 +20,10 @@ func main() {
 		look(args)
 	case "lead":
 		lead()
+	case "serve":
+		serve()
+	case "client":
+		client(strings.Split(args[0], ","))
 	case "fill":
 		for all := [][]byte{}; ; fmt.Println("has", len(all)) {
 			all = append(all, make([]byte, 1<<20))
