@@ -133,8 +133,11 @@ func (t *txnHistory) connectReads(i int) {
 				t.fault(garbageRead, i, fmt.Sprintf("%s read the list %s as %s", t.name(i), printable(s.key), shorten(s.value.String(), 24)))
 			}
 			own := ownAppends(x.steps[:at], s.key)
-			if ok && now != s.value || len(own) > len(s.list) || len(own) > 0 && !slices.Equal(s.list[len(s.list)-len(own):], own) {
+			endsWithOwn := len(own) <= len(s.list) && slices.Equal(s.list[len(s.list)-len(own):], own)
+			if ok && now != s.value || !endsWithOwn {
 				t.fault(internalRead, i, fmt.Sprintf("%s read %s as %s, which contradicts its own earlier reads and writes", t.name(i), printable(s.key), shorten(s.value.String(), 40)))
+			}
+			if !endsWithOwn {
 				own = nil
 			}
 			known[s.key] = s.value
