@@ -71,7 +71,7 @@ func (r *resolver) resolve(a Action) (resolved, error) {
 		out.groups = append(out.groups, names)
 		out.action.Target.Groups = append(out.action.Target.Groups, written)
 	}
-	if out.entry.resolve != nil {
+	if err = r.checkDisks(&out); err == nil && out.entry.resolve != nil {
 		err = out.entry.resolve(r, &out)
 	}
 	return out, err

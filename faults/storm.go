@@ -79,6 +79,7 @@ func (s *Storm) Check(c Cluster, end time.Duration) []error {
 		fail("for", "faults last at least %v, but the run is only %v long", s.MinDuration, end)
 	}
 	s.Budget.check(len(c.Servers()), fail)
+	s.checkDisks(c, fail)
 	for i, role := range s.Roles {
 		if !slices.Contains(c.Roles(), role) {
 			fail(fmt.Sprintf("roles.%d", i), "unknown role %q%s", role, suggest.Hint(role, c.Roles()))

@@ -145,6 +145,7 @@ type World struct {
 	chances      map[string]int // by check
 	stalled      []Stalled
 	invariants   []invariant
+	onClose      []func()
 	checkpoints  []Checkpoint
 	digester     digester       // of message bodies
 	mutation     *mutationCheck // nil unless Config.Checking is set
@@ -312,6 +313,9 @@ func (w *World) Close() {
 		return
 	}
 	w.closed = true
+	for _, release := range w.onClose {
+		defer release()
+	}
 	w.observers = nil
 	number, hash := w.number, w.hash
 	for _, n := range w.nodes { // all first, so that deferred functions of one cannot reach another
@@ -338,3 +342,7 @@ func (w *World) Close() {
 		w.ended = &Outcome{Status: Unknown, Reason: "the world is closed"}
 	}
 }
+
+// OnClose calls f in [World.Close], after all processes have ended. Use it to release something outside the
+// simulation that must survive the crashes of a node. The last function added is called first.
+func (w *World) OnClose(f func()) { w.onClose = append(w.onClose, f) }

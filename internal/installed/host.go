@@ -1,0 +1,139 @@
+package installed
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"time"
+)
+
+// host is the operating system. Only Linux has one.
+type host interface {
+	// newFolder returns a new data folder with the content of an image. The caller removes it.
+	newFolder(image) (string, error)
+	// runAlone runs a program of the installation to its end, with a clock that stands still, and returns its output.
+	// There is no sandbox, so the program must not execute any text of users.
+	runAlone(folder, program string, args ...string) (string, error)
+	// start starts a server in its sandbox. It waits for its first turn.
+	start(s *Server, folder string, random uint64) (group, error)
+}
+
+// process is the index of a process in its group.
+type process int
+
+// leader is the first process of a server.
+const leader process = 0
+
+// stopSignal is the number of the signal that asks a server to shut down.
+type stopSignal int
+
+const sigint, sigterm stopSignal = 2, 15
+
+// group is the processes of one start of a server. All of them wait, except during run.
+type group interface {
+	// setClock sets the monotonic clock, the wall clock, and the time that a sync takes.
+	setClock(now time.Duration, wall time.Time, sync time.Duration)
+	// due returns the processes that want a turn, and when the next of the others does.
+	due() (now []process, next time.Duration)
+	wake(process)
+	// run gives a process its turn, and returns the CPU time that it has used. The error is errEndless beyond the limit,
+	// or an exitError if the leader has ended.
+	run(q process, limit time.Duration) (time.Duration, error)
+	// connect opens a connection. The server accepts them in order, so both sides can number them.
+	connect(socket string) (socket, error)
+	// forkedFor returns the process that serves a connection, or else the leader.
+	forkedFor(connection int) process
+	signal(stopSignal)
+	// takeOutput returns the complete lines that the server has printed since the last call.
+	takeOutput() string
+	// stop kills all processes where they are.
+	stop()
+}
+
+// socket is a connection to a server. No method blocks.
+type socket interface {
+	// read appends all that has arrived.
+	read(to []byte) (_ []byte, ended bool)
+	// write returns how much the server has room for. It takes everything if the server has closed its end.
+	write(b []byte) int
+	closeWrite()
+	close()
+}
+
+var errEndless = errors.New("it does not end its turn")
+
+// exitError is the end of a program.
+type exitError struct{ status, signal int }
+
+func (e exitError) Error() string {
+	if e.signal != 0 {
+		return fmt.Sprintf("signal %d", e.signal)
+	}
+	return fmt.Sprintf("exit status %d", e.status)
+}
+
+//go:embed preload/*.c
+var preload embed.FS
+
+var sources = []string{"turns.c", "sandbox.c"}
+
+func librarySource() (all string) {
+	for _, name := range sources {
+		text, _ := preload.ReadFile("preload/" + name) // it is embedded
+		all += string(text)
+	}
+	return all
+}
+
+// buildLibrary returns the path of the compiled library. It compiles it at the first use.
+func buildLibrary() (string, error) {
+	cache, err := cacheFolder()
+	if err != nil {
+		return "", err
+	}
+	library := filepath.Join(cache, "library-"+digest(librarySource(), runtime.GOARCH)+".so")
+	if _, err := os.Stat(library); err == nil {
+		return library, nil
+	}
+	compiler, err := exec.LookPath("cc")
+	if err != nil {
+		return "", errors.New("there is no C compiler, which Orrery needs once, for a small library\nhint: apt-get install gcc libc6-dev")
+	}
+	work, err := os.MkdirTemp(cache, "build")
+	if err != nil {
+		return "", err
+	}
+	defer remove(work)
+	if err := os.CopyFS(work, preload); err != nil {
+		return "", err
+	}
+	args := append([]string{"-shared", "-fPIC", "-O2", "-Wall", "-Wextra", "-Werror", "-o", "library.so"}, sources...)
+	c := exec.Command(compiler, append(args, "-ldl")...)
+	c.Dir = filepath.Join(work, "preload")
+	if out, err := c.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("%s cannot compile Orrery's library: %s\nhint: it needs glibc and its headers: apt-get install libc6-dev",
+			compiler, describeEnd(string(out), err))
+	}
+	built := filepath.Join(c.Dir, "library.so")
+	if err := os.Chmod(built, 0o755); err != nil { // the servers can belong to another user
+		return "", err
+	}
+	return library, os.Rename(built, library)
+}
+
+// cacheFolder returns the folder for the library and for prepared data.
+func cacheFolder() (string, error) {
+	dir, err := os.UserCacheDir()
+	if err != nil {
+		return "", fmt.Errorf("no folder for prepared servers: %w", err)
+	}
+	dir = filepath.Join(dir, "orrery", "servers")
+	return dir, os.MkdirAll(dir, 0o700)
+}
+
+// remove removes a temporary file or folder. A failure changes no result, and nobody could act on it.
+func remove(path string) { _ = os.RemoveAll(path) }

@@ -1,0 +1,104 @@
+package installed
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// Check is the name of the check that fails if a server ends with an error, or never ends its turn.
+const Check = "program"
+
+// Instance is a server in one world.
+type Instance struct {
+	Node *sim.Node
+
+	server    *Server
+	folder    string  // "" before the first boot
+	bridge    *bridge // nil while the node is down
+	preparing bool    // turns take no time, and may compute for longer
+	appended  appendLog
+	beside    []func(*sim.Proc)
+}
+
+// Place adds a node that runs the server on a copy of the prepared data. Closing the world removes the copy.
+func (s *Server) Place(w *sim.World, name string) *Instance { return s.place(w, name, s.image) }
+
+func (s *Server) place(w *sim.World, name string, content image) *Instance {
+	in := &Instance{server: s}
+	in.Node = w.Node(name, func(p *sim.Proc) {
+		if in.folder == "" {
+			folder, err := s.host.newFolder(content)
+			in.must(err)
+			in.folder = folder
+		}
+		in.boot(p)
+	})
+	in.Node.SetLabel("disk", "host") // package faults refuses to break it
+	w.OnClose(func() { remove(in.folder) })
+	return in
+}
+
+// Beside runs a function on the node after each boot, for sessions that begin with [Instance.Open].
+func (in *Instance) Beside(f func(p *sim.Proc)) { in.beside = append(in.beside, f) }
+
+func (in *Instance) boot(p *sim.Proc) {
+	in.must(in.appended.afterBoot(p, in))
+	group, err := in.server.host.start(in.server, in.folder, p.Rand("server").Uint64())
+	in.must(err)
+	b := &bridge{Instance: in, group: group, random: p.Rand("turn")}
+	defer b.stop()
+	p.OnTerminate(func(p *sim.Proc) {
+		group.signal(in.server.stop)
+		b.changed.Signal()
+		new(sim.Cond).Wait(p) // until the server exits or is killed
+	})
+	b.start(p)
+	in.bridge = b
+	for _, f := range in.beside {
+		p.Go("checks", f)
+	}
+	b.serve(p)
+}
+
+// must ends the run as crashed if the machine of the simulation fails, for example because its disk is full.
+func (in *Instance) must(err error) {
+	if err != nil {
+		panic(fmt.Sprintf("cannot run %s on this machine: %v", in.server, err))
+	}
+}
+
+// ErrDown means that the server does not take connections now, or has ended this one.
+var ErrDown = errors.New("the server is down")
+
+// rehearse runs the server in a world of its own, in which f is a process beside it. Then it shuts the server down, and
+// returns its data and its last lines.
+func (s *Server) rehearse(content image, f func(p *sim.Proc, in *Instance) error) (image, []string, error) {
+	const patience = time.Hour // of virtual time
+	w := sim.New(sim.Config{Seed: 1, HangAfter: 10 * preparingLimit})
+	defer w.Close()
+	var lines []string
+	w.Observe(sim.ObserverFunc(func(e *sim.Event) {
+		if e.Kind == sim.KindNote {
+			lines = append(lines, e.Text)
+		}
+	}))
+	in := s.place(w, "it", content)
+	in.preparing = true
+	err := errors.New("it has ended early")
+	in.Beside(func(p *sim.Proc) {
+		err = f(p, in)
+		in.Node.Terminate(patience)
+	})
+	if out := w.RunUntil(func() bool { return !in.Node.Up() }, patience); !out.OK() {
+		return nil, nil, fmt.Errorf("cannot prepare %s: %s", s, strings.TrimPrefix(out.Reason, Check+": "))
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	content, err = readImage(in.folder)
+	return content, lines, err
+}
