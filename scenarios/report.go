@@ -238,6 +238,9 @@ func (r *Run) describe(out sim.Outcome, results []Result) *Report {
 func (r *Run) count(rep *Report) {
 	w := r.World
 	rep.At, rep.Events, rep.Messages, rep.eventHash = w.Now(), w.Events(), w.Messages(), w.Hash()
+	if lacked := w.Lacked(); len(lacked) > 0 {
+		rep.Notes = append(rep.Notes, "not simulated: "+strings.Join(lacked, "; "))
+	}
 	rep.history.Ops = r.Workload.History().Ops
 	restore := r.hideErrors(rep.history.Ops)
 	rep.Hash = rep.hash(0, rep.history.Ops)

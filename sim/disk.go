@@ -45,13 +45,16 @@ type DiskConfig struct {
 	// are new, the rest is old. Disks promise 0.
 	Torn float64
 
-	// Ext4 gives more precise promises, those of ext4 with data=ordered:
+	// Ext4 makes the disk keep and lose what ext4 does with its default options:
 	//
-	//   - A crash leaves no holes in appended data: the file ends after a write or a whole
-	//     page of 4 KiB.
+	//   - The journal is committed 5 s after a change, and a file is written back after 30 s.
+	//   - A sync of a file commits the journal only if that file has changed since the last
+	//     commit. [Proc.SyncDir] always does.
+	//   - A rename that replaces a file makes the content of the new file durable first.
+	//   - A file that grew ends after a write or a whole page of 4 KiB. Appends to its last
+	//     durable block can leave zeros, because their length is durable before their data.
 	//   - If the disk is full, files can still grow to the end of their last block of 4 KiB,
-	//     so appends often write a part of the data. Truncate needs no space to make a file
-	//     longer, but writes to that part do.
+	//     so appends often write a part of the data. Holes need no space, but writes to them do.
 	Ext4 bool
 }
 
@@ -95,11 +98,11 @@ func checkProbability(where, name string, p float64) {
 //   - File length: up to the last surviving byte. Gaps are zeros.
 //
 // There is no order between the data of two files, or between data and journal. A file that
-// was renamed before it was synced can come back empty under its new name. ext4 keeps more:
+// was renamed before it was synced can come back empty under its new name. ext4 differs:
 // see [DiskConfig.Ext4]. Portable programs must expect at least these losses
 // (Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014, table 1).
 //
-// Nothing is written back in the background, with one exception: if more than 16 MiB of a
+// Without Ext4, nothing is written back with time. If more than 16 MiB of a
 // file or 4096 journal entries are not durable, the older half becomes durable.
 //
 // After a failed sync, programs still see their writes, but the cache marks them as
@@ -118,6 +121,9 @@ type Disk struct {
 	journal    []journalEntry // not yet durable, oldest first
 	lastChange uint64         // number of the last change to files or names
 	epoch      uint32         // number of crashes and wipes; files opened in an earlier epoch are stale
+
+	committed        uint64        // number of the last change that the journal has made durable
+	uncommittedSince time.Duration // time of the first change after it; only for Ext4
 
 	users         int           // processes that use the device; several only in a group commit
 	groupTransfer time.Duration // sum of the transfers of the group
@@ -169,11 +175,19 @@ func (d *Disk) Content(name string) ([]byte, bool) {
 	if in == nil {
 		return nil, false
 	}
-	return slices.Clone(in.data), true
+	return in.data.bytes(), true
 }
 
-// Used returns the total size of all files in bytes.
+// Used returns the total size of all files in bytes. With [DiskConfig.Ext4], holes do not count.
 func (d *Disk) Used() int64 { return d.used }
+
+// Free returns the number of bytes that the files can still grow. It is very large if the disk has no capacity.
+func (d *Disk) Free() int64 {
+	if d.total.Full {
+		return 0
+	}
+	return d.freeSpace()
+}
 
 // Queue returns the number of processes that wait for the device.
 func (d *Disk) Queue() int {
@@ -192,7 +206,7 @@ func (d *Disk) Rot(name string, bits int) bool {
 		panic(fmt.Sprintf("sim: Rot(%q, %d) on node %s: expected at least 1 bit", name, bits, d.node.name))
 	}
 	in := d.files[name]
-	if in == nil || in.durable == 0 {
+	if d.catchUp(in); in == nil || in.durable == 0 {
 		return false
 	}
 	o := d.operation(nil, "rot", name, int64(bits))
@@ -227,15 +241,17 @@ func (d *Disk) emitNote(text string, sum, arg uint64) {
 // bind makes name refer to in. If in is nil, it removes the name.
 func (d *Disk) bind(name string, in *inode) {
 	if was := d.files[name]; was != nil {
-		was.hasName = false
-		d.used -= int64(len(was.data))
+		if was.links--; was.links == 0 {
+			d.used -= was.space
+		}
 	}
 	if in == nil {
 		delete(d.files, name)
 		return
 	}
-	in.hasName = true
-	d.used += int64(len(in.data))
+	if in.links++; in.links == 1 {
+		d.used += in.space
+	}
 	d.files[name] = in
 }
 
@@ -249,9 +265,9 @@ func (d *Disk) move(from, to string) {
 }
 
 // appendJournal records what the names refer to now, before they change. It returns the
-// number of the change.
-func (d *Disk) appendJournal(names ...string) uint64 {
-	d.lastChange++
+// number of the change. in is the file that it truncates, or nil.
+func (d *Disk) appendJournal(in *inode, names ...string) uint64 {
+	d.nextChange(in)
 	d.journal = append(d.journal, d.entry(names...))
 	if len(d.journal) > journalLimit {
 		d.commit(d.journal[journalLimit/2].number)
@@ -269,6 +285,7 @@ func (d *Disk) entry(names ...string) journalEntry {
 
 // commit makes the journal durable up to the change with this number.
 func (d *Disk) commit(upto uint64) {
+	d.committed = max(d.committed, upto)
 	k := 0
 	for k < len(d.journal) && d.journal[k].number <= upto {
 		k++
@@ -286,40 +303,49 @@ func (d *Disk) freeSpace() int64 {
 	return max(d.config.Capacity-d.used, 0)
 }
 
-// room returns the length up to which the file can be written.
-func (d *Disk) room(in *inode) int64 {
-	const block = 4096
-	size := int64(len(in.data))
+// room returns how many of n bytes fit into the file at an offset.
+func (d *Disk) room(in *inode, off, n int64) int64 {
+	end := in.data.size // up to which the file can be written
 	switch {
-	case !d.total.Full:
-		return size + d.freeSpace()
-	case d.config.Ext4:
-		return (in.written + block - 1) / block * block
+	case !d.config.Ext4 && d.total.Full:
+	case !d.config.Ext4:
+		end += d.freeSpace()
+	case d.total.Full:
+		end = wholeBlocks(max(in.written, in.reserved))
+	default:
+		end = max(in.reserved, off+n-max(in.data.holes(off, off+n)-d.freeSpace(), 0))
 	}
-	return size
+	return min(max(end-off, 0), n)
 }
 
 func (d *Disk) write(in *inode, b []byte, off int64) {
 	if len(b) == 0 {
 		return
 	}
-	d.lastChange++
-	d.addUsed(in, in.write(b, off, d.lastChange))
+	in.changed = d.nextChange(in)
+	in.write(b, off, in.changed)
+	d.recount(in)
 	if in.writeBackSize() > cacheLimit {
 		d.writeBack(in)
 	}
 }
 
 func (d *Disk) truncate(in *inode, n int64) {
-	d.addUsed(in, in.truncate(n, d.appendJournal()))
+	in.changed = d.appendJournal(in)
+	in.truncate(n, in.changed, d.config.Ext4)
+	d.recount(in)
 }
 
-// addUsed updates the used space after a file grew by this many bytes. A file without a
-// name does not count.
-func (d *Disk) addUsed(in *inode, by int64) {
-	if in.hasName {
-		d.used += by
+// recount updates the used space after a file has changed. A file without a name does not count.
+func (d *Disk) recount(in *inode) {
+	space := in.data.size
+	if d.config.Ext4 {
+		space = max(in.data.stored, in.reserved)
 	}
+	if in.links > 0 {
+		d.used += space - in.space
+	}
+	in.space = space
 }
 
 // writeBack makes the older half of the file's cached changes durable.

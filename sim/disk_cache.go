@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"time"
 )
 
 // sectorSize is the unit of writes in bytes: a disk writes a whole sector or nothing.
@@ -20,30 +21,35 @@ const changeSize = 64
 // inode is a file, independent of its name. data holds the content that programs see.
 // Undoing the changes, newest first, restores the durable content.
 type inode struct {
-	data        []byte
+	data        content
 	durable     int64    // the file's length on the disk
 	written     int64    // the file's length without the part that only a truncation has added
 	changes     []change // not yet durable, oldest first
 	undo        []byte   // the bytes that the changes have overwritten or cut off
 	dirty       int64    // bytes that the next sync has to write
 	failedCount int      // number of changes with failed set
-	hasName     bool     // false after the file was removed or replaced
+
+	links            int           // number of its names; 0 after the file was removed or replaced
+	space            int64         // bytes that it takes on the disk
+	reserved         int64         // see File.Allocate
+	created, changed uint64        // numbers of its first and last change
+	dirtySince       time.Duration // time of the oldest change that is not written back; only for Ext4
+	attributes       *Attributes   // or nil
 }
 
 // change is a write or a truncation that a crash can undo.
 type change struct {
 	off, n     int64  // the range that was written, added or cut off
 	sizeBefore int64  // the file's length before the change
+	saved      int64  // number of bytes in undo; the rest of the range was zero or did not exist
 	number     uint64 // position among the disk's changes; a truncation has the same number in the journal
 	undoAt     int    // where the overwritten bytes start in undo
 	truncates  bool
+	allocates  bool // it writes to a hole or after the end
 	failed     bool // a sync failed to write it, and later syncs skip it
 }
 
 func (c *change) end() int64 { return c.off + c.n }
-
-// overwritten returns how many bytes of the range existed before the change.
-func (c *change) overwritten() int64 { return min(max(c.sizeBefore-c.off, 0), c.n) }
 
 // sizeAfter returns the file's length after a truncation.
 func (c *change) sizeAfter() int64 {
@@ -57,13 +63,15 @@ func (c *change) sizeAfter() int64 {
 func (c *change) part(from, to int64) change {
 	p := *c
 	p.off, p.n = from, to-from
-	p.undoAt += int(min(from, c.off+c.overwritten()) - c.off)
+	skipped := min(from-c.off, c.saved)
+	p.undoAt += int(skipped)
+	p.saved = min(c.saved-skipped, p.n)
 	return p
 }
 
 // undoBytes returns the bytes that the change has overwritten or cut off.
 func (in *inode) undoBytes(c *change) []byte {
-	return in.undo[c.undoAt : c.undoAt+int(c.overwritten())]
+	return in.undo[c.undoAt : c.undoAt+int(c.saved)]
 }
 
 // writeBackSize returns how much memory a write-back of all changes would free, in bytes.
@@ -71,41 +79,39 @@ func (in *inode) writeBackSize() int64 {
 	return in.dirty + changeSize*int64(len(in.changes)-in.failedCount)
 }
 
-// write writes b at off and returns how many bytes the file grew.
-func (in *inode) write(b []byte, off int64, number uint64) int64 {
-	before := int64(len(in.data))
-	c := change{off: off, n: int64(len(b)), sizeBefore: before, number: number, undoAt: len(in.undo)}
-	in.undo = append(in.undo, in.data[min(off, before):min(c.end(), before)]...)
-	if c.end() > int64(cap(in.data)) { // append alone grows in small steps and copies four times as much
-		in.data = slices.Grow(in.data, int(max(c.end(), 2*before)-before))
-	}
-	in.extend(off)
-	n := copy(in.data[off:], b)
-	in.data = append(in.data, b[n:]...)
+// write writes b at off.
+func (in *inode) write(b []byte, off int64, number uint64) {
+	c := change{off: off, n: int64(len(b)), sizeBefore: in.data.size, number: number}
+	stored := in.data.stored
+	in.save(&c, min(c.end(), c.sizeBefore))
+	in.data.write(b, off)
+	c.allocates = in.data.stored > stored
 	in.changes = append(in.changes, c)
 	in.dirty += c.n
 	in.written = max(in.written, c.end())
-	return int64(len(in.data)) - before
 }
 
-// truncate sets the file's length to n and returns how many bytes it grew.
-func (in *inode) truncate(n int64, number uint64) int64 {
-	before := int64(len(in.data))
-	c := change{off: min(n, before), sizeBefore: before, number: number, undoAt: len(in.undo), truncates: true}
+// truncate sets the file's length to n. If the file is sparse, a hole at its end needs no undo bytes.
+func (in *inode) truncate(n int64, number uint64, sparse bool) {
+	before := in.data.size
+	c := change{off: min(n, before), sizeBefore: before, number: number, truncates: true}
 	c.n = max(n, before) - c.off
-	in.undo = append(in.undo, in.data[c.off:]...)
+	if sparse {
+		in.save(&c, in.data.extent())
+	} else {
+		in.save(&c, before)
+	}
 	in.changes = append(in.changes, c)
-	in.extend(n)
-	in.data = in.data[:n]
-	in.written = min(in.written, n)
-	return n - before
+	in.data.resize(n)
+	if n < before {
+		in.written, in.reserved = min(in.written, n), min(in.reserved, n)
+	}
 }
 
-// extend pads the file with zeros to at least n bytes.
-func (in *inode) extend(n int64) {
-	if more := n - int64(len(in.data)); more > 0 {
-		in.data = append(in.data, make([]byte, more)...)
-	}
+// save keeps the bytes from the start of a change up to an offset, to undo it.
+func (in *inode) save(c *change, upto int64) {
+	c.undoAt, c.saved = len(in.undo), max(upto-c.off, 0)
+	in.undo = in.data.appendTo(in.undo, c.off, upto)
 }
 
 // markFailed records that a sync failed to write the changes up to this number. Like Linux,
@@ -138,7 +144,7 @@ func (in *inode) persist(upto uint64) {
 	case in.failedCount > 0:
 		in.persistExceptFailed(k)
 	case k == len(in.changes):
-		in.durable = int64(len(in.data))
+		in.durable = in.data.size
 		in.dropChanges()
 	case k > 0:
 		in.durable = in.changes[k].sizeBefore
@@ -245,7 +251,10 @@ func (in *inode) flip(at int64, bit int) {
 			return
 		}
 	}
-	in.data[at] ^= 1 << bit
+	var b [1]byte
+	in.data.read(b[:], at)
+	b[0] ^= 1 << bit
+	in.data.write(b[:], at)
 }
 
 // pieces splits the range of the change at sector boundaries.

@@ -20,15 +20,23 @@ type crashLoss struct {
 // does not change the result for this one.
 func (d *Disk) crash() {
 	d.closeFiles()
+	if d.config.Ext4 {
+		for _, name := range d.Files() {
+			d.catchUp(d.files[name])
+		}
+		d.catchUp(nil)
+	}
 	var t crashLoss
 	r := d.crashRand("")
 	undone := d.rollBackJournal(&r, &t)
 	for _, name := range d.Files() {
 		if in := d.files[name]; len(in.changes) > 0 {
 			r := d.crashRand(name)
-			d.addUsed(in, in.crash(&r, undone, d.torn(), d.config.Ext4, &t))
+			in.crash(d, &r, undone, &t)
+			d.recount(in)
 		}
 	}
+	d.committed = d.lastChange
 	if t.writes+t.entries > 0 {
 		d.emitNote(t.String(), t.digest, uint64(t.lost+t.undone))
 	}
@@ -71,19 +79,18 @@ func (d *Disk) rollBackJournal(r *Rand, t *crashLoss) (undone uint64) {
 	return undone
 }
 
-// crash undoes changes, newest first, and returns how many bytes the file grew. Truncations
+// crash undoes changes, newest first. Truncations
 // numbered undone or later did not happen. Writes after such a truncation are lost too,
 // because their blocks were never allocated in the journal.
-func (in *inode) crash(r *Rand, undone uint64, torn float64, ordered bool, t *crashLoss) int64 {
-	before := int64(len(in.data))
+func (in *inode) crash(d *Disk, r *Rand, undone uint64, t *crashLoss) {
 	s := rollback{
-		inode: in, rand: r, torn: torn, loss: t, keepChance: float64(r.IntN(5)) / 4,
+		inode: in, rand: r, torn: d.torn(), loss: t, keepChance: float64(r.IntN(5)) / 4,
 		final: sectorsOf(in.changes), size: -1, limit: math.MaxInt64,
 	}
 	first := len(in.changes) // the first change that did not happen
 	for i := range in.changes {
 		c := &in.changes[i]
-		in.extend(max(c.sizeBefore, c.end()))
+		in.data.size = max(in.data.size, c.sizeBefore, c.end())
 		if first > i && c.truncates && c.number >= undone {
 			first = i
 		}
@@ -99,16 +106,15 @@ func (in *inode) crash(r *Rand, undone uint64, torn float64, ordered bool, t *cr
 			s.filterWrite(c)
 		}
 	}
-	if s.size < 0 {
+	switch {
+	case d.config.Ext4:
+		s.size = s.ext4Length(in.changes[:first], d.committed, undone)
+	case s.size < 0:
 		s.size = max(s.keptEnd, in.durable)
-		if ordered {
-			s.size = s.firstHole()
-		}
 	}
-	in.data = in.data[:s.size]
-	in.durable, in.written = s.size, s.size
+	in.data.resize(s.size)
+	in.durable, in.written, in.reserved = s.size, s.size, min(in.reserved, s.size)
 	in.dropChanges()
-	return s.size - before
 }
 
 // rollback is the state of [inode.crash] while it walks the changes, newest first.
@@ -121,7 +127,7 @@ type rollback struct {
 	final      sectorSet  // sectors whose content is decided
 	keptEnd    int64      // end of the last surviving byte
 	size       int64      // the file's length, set by the newest truncation; -1 if there is none yet
-	kept       [][2]int64 // ranges of the surviving writes
+	kept       [][2]int64 // ranges of the surviving writes after the newest truncation
 	limit      int64      // a later truncation has cut off everything beyond this offset
 }
 
@@ -161,7 +167,9 @@ func (s *rollback) filterWrite(c *change) {
 		if kept > from {
 			s.final.add(from)
 			s.keptEnd = max(s.keptEnd, kept)
-			s.kept = append(s.kept, [2]int64{from, kept})
+			if s.size < 0 {
+				s.kept = append(s.kept, [2]int64{from, kept})
+			}
 		}
 		whole = whole && kept == to
 	}
@@ -170,20 +178,36 @@ func (s *rollback) filterWrite(c *change) {
 	}
 }
 
-// firstHole returns the last end of a write or a page before which all appended data survives.
-func (s *rollback) firstHole() int64 {
-	const page = 4096
+// ext4Length returns the length of the file on ext4. changes are those that the journal has not undone.
+func (s *rollback) ext4Length(changes []change, committed, undone uint64) int64 {
+	base := s.inode.durable
+	for i, c := range slices.Backward(changes) {
+		if c.truncates {
+			base, changes = c.sizeAfter(), changes[i+1:]
+			break
+		}
+	}
+	if i := s.rand.IntN(2*len(changes) + 1); i < len(changes) && changes[i].number < undone {
+		committed = max(committed, changes[i].number) // a later commit has ended just before the crash
+	}
+	length := max(s.firstHole(changes, base), journaledLength(changes, base, committed))
+	s.loss.digest = mix(s.loss.digest, uint64(length))
+	return length
+}
+
+// firstHole returns the last end of a write or a page before which all data after base survives.
+func (s *rollback) firstHole(changes []change, base int64) int64 {
 	slices.SortFunc(s.kept, func(a, b [2]int64) int { return cmp.Compare(a[0], b[0]) })
-	hole := s.inode.durable
+	hole := base
 	for _, k := range s.kept {
 		if k[0] > hole {
 			break
 		}
 		hole = max(hole, k[1])
 	}
-	end := max(s.inode.durable, hole/page*page)
-	for i := range s.inode.changes {
-		if c := &s.inode.changes[i]; c.end() <= hole {
+	end := max(base, hole/blockSize*blockSize)
+	for i := range changes {
+		if c := &changes[i]; c.end() <= hole {
 			end = max(end, c.end())
 		}
 	}
@@ -205,9 +229,9 @@ func (s *rollback) keptUpTo(from, to int64) int64 {
 // restoreOld puts back the bytes that a change replaced in [from, to).
 func (s *rollback) restoreOld(c *change, from, to int64) {
 	old := s.inode.undoBytes(c)
-	dst := s.inode.data[from:to]
-	n := copy(dst, old[min(from-c.off, int64(len(old))):])
-	clear(dst[n:])
+	old = old[min(from-c.off, c.saved):min(to-c.off, c.saved)]
+	s.inode.data.write(old, from)
+	s.inode.data.zero(from+int64(len(old)), to)
 }
 
 // String returns a summary such as "crash: 1 of 3 unsynced writes lost or torn".

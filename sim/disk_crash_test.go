@@ -377,7 +377,7 @@ func TestOrderedAppends(t *testing.T) {
 		}, idleBoot)
 		seen[diskText(w.Lookup("n").Disk())] = true
 	}
-	want := []string{"f=a4000", "f=a4000b600", "f=a4000b600c600", "f=a4000b96"}
+	want := []string{"f=a4000", "f=a4000_96", "f=a4000b600", "f=a4000b600c600", "f=a4000b96"}
 	if got := slices.Sorted(maps.Keys(seen)); !slices.Equal(got, want) {
 		t.Errorf("crashes left\n%q, expected\n%q", got, want)
 	}

@@ -24,7 +24,10 @@ type File struct {
 
 // Open opens a file and creates it if it does not exist. Any text except "" is a valid
 // name; there are no directories, so a slash is an ordinary character.
-func (p *Proc) Open(name string) (*File, error) {
+func (p *Proc) Open(name string) (*File, error) { return p.open(name, nil) }
+
+// open gives a new file the attributes a, which can be nil.
+func (p *Proc) open(name string, a *Attributes) (*File, error) {
 	if name == "" {
 		panic("sim: Open: the file name is empty")
 	}
@@ -38,8 +41,7 @@ func (p *Proc) Open(name string) (*File, error) {
 		if o.fails(d.total.WriteError) {
 			return nil, o.finish(ErrDisk)
 		}
-		d.appendJournal(name)
-		in = &inode{}
+		in = &inode{created: d.appendJournal(nil, name), attributes: a}
 		d.bind(name, in)
 		p.passMoment("create", name)
 	}
@@ -112,7 +114,11 @@ func (p *Proc) rename(verb, from, to string) error {
 	case o.fails(d.total.WriteError):
 		return o.finish(ErrDisk)
 	}
-	d.appendJournal(from, to)
+	in := d.files[from]
+	if d.config.Ext4 && d.files[to] != nil && !d.total.SyncLies {
+		d.flush(in) // the mount option auto_da_alloc
+	}
+	in.changed = d.appendJournal(nil, from, to)
 	d.move(from, to)
 	return nil
 }
@@ -124,7 +130,7 @@ func (p *Proc) SyncDir() error {
 		return staleError("sync", "directory")
 	}
 	o := p.node.Disk().operation(p, "sync", "directory", 0)
-	return o.sync(callSyncDir, nil)
+	return o.sync(callSyncDir, nil, true)
 }
 
 // Name returns the name under which the file was opened.
@@ -135,7 +141,7 @@ func (f *File) Size() int64 {
 	if f.epoch != f.disk.epoch {
 		return 0
 	}
-	return int64(len(f.inode.data))
+	return f.inode.data.size
 }
 
 // ReadAt reads up to len(b) bytes at an offset and returns how many it read. If there are
@@ -149,11 +155,8 @@ func (f *File) ReadAt(p *Proc, b []byte, off int64) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	n := 0
-	if data := f.inode.data; off < int64(len(data)) {
-		n = copy(b, data[off:])
-		copy(b, o.maybeCorrupt(b[:n], f.disk.total.ReadMistake))
-	}
+	n := f.inode.data.read(b, off)
+	copy(b, o.maybeCorrupt(b[:n], f.disk.total.ReadMistake))
 	if n < len(b) {
 		return n, io.EOF
 	}
@@ -169,7 +172,7 @@ func (f *File) ReadAll(p *Proc) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append([]byte{}, o.maybeCorrupt(f.inode.data, f.disk.total.ReadMistake)...), nil
+	return o.maybeCorrupt(f.inode.data.bytes(), f.disk.total.ReadMistake), nil
 }
 
 // read waits for the device and returns the result of the read.
@@ -229,7 +232,7 @@ func (o *operation) writableBytes(in *inode, n, off int64) (int64, error) {
 			return int64(r.IntN(int(n) + 1)), ErrDisk
 		}
 	}
-	if fit := max(d.room(in)-off, 0); fit < n {
+	if fit := d.room(in, off, n); fit < n {
 		return fit, ErrDiskFull
 	}
 	return n, nil
@@ -247,7 +250,7 @@ func (f *File) Truncate(p *Proc, n int64) error {
 	switch grown := n - f.Size(); {
 	case o.fails(d.total.WriteError):
 		return o.finish(ErrDisk)
-	case grown > d.freeSpace(), grown > 0 && d.total.Full && !d.config.Ext4:
+	case !d.config.Ext4 && (grown > d.freeSpace() || grown > 0 && d.total.Full):
 		return o.finish(ErrDiskFull)
 	case grown != 0:
 		d.truncate(f.inode, n)
@@ -257,6 +260,7 @@ func (f *File) Truncate(p *Proc, n int64) error {
 
 // Dirty reports whether a crash could undo changes to the content of the file, or the rename that gave it its name.
 func (f *File) Dirty() bool {
+	f.disk.catchUp(f.inode)
 	for i := range f.disk.journal {
 		if f.disk.journal[i].names[1].name == f.name {
 			return true
@@ -268,17 +272,26 @@ func (f *File) Dirty() bool {
 // Sync blocks until all earlier writes to the file are durable, and all earlier creations,
 // renames, removals and truncations on the disk. After an error, the data may or may not be
 // durable. Calling Sync again does not help: write the data again first.
-func (f *File) Sync(p *Proc) error {
+//
+// [DiskConfig.Ext4] promises less about the names of other files.
+func (f *File) Sync(p *Proc) error { return f.sync(p, false) }
+
+// SyncData is like fdatasync. It differs from [File.Sync] only with [DiskConfig.Ext4]: if the writes have needed no new
+// space, it makes no names durable.
+func (f *File) SyncData(p *Proc) error { return f.sync(p, true) }
+
+func (f *File) sync(p *Proc, dataOnly bool) error {
+	f.disk.catchUp(f.inode)
 	o, err := f.operation(p, "sync", f.inode.dirty)
 	if err != nil {
 		return err
 	}
-	return o.sync(callSync, f.inode)
+	return o.sync(callSync, f.inode, f.disk.needsJournal(f.inode, dataOnly))
 }
 
-// sync makes the journal durable and, if in is not nil, the data of that file, both as they
+// sync makes the data of a file durable, if in is not nil, and the journal, both as they
 // were at the call.
-func (o *operation) sync(call string, in *inode) error {
+func (o *operation) sync(call string, in *inode, journal bool) error {
 	d, epoch, upto := o.disk, o.disk.epoch, o.disk.lastChange
 	o.useDevice(call, o.time(&d.config.Sync, o.bytes))
 	switch {
@@ -290,7 +303,9 @@ func (o *operation) sync(call string, in *inode) error {
 		}
 		return o.finish(ErrDisk)
 	case !d.total.SyncLies:
-		d.commit(upto)
+		if journal {
+			d.commit(upto)
+		}
 		if in != nil {
 			in.persist(upto)
 		}

@@ -283,7 +283,7 @@ func onDisk(t *testing.T, fault DiskFault) (took time.Duration, wrongReads, wron
 			if !bytes.Equal(got, right) {
 				wrongReads++
 			}
-			if !bytes.Equal(f.inode.data, right) {
+			if !bytes.Equal(f.inode.data.bytes(), right) {
 				wrongDurable++
 			}
 		}

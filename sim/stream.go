@@ -53,6 +53,8 @@ type Conn struct {
 	lost     []pending // segments to send again, and new ones that wait for an acknowledgement
 	timer    uint64    // key of the event that sends the oldest of them; 0 if none
 	attempts int       // timeouts since the latest acknowledgement
+
+	probes *keepAlive // or nil
 }
 
 // connection holds both ends. It is also the message that opens the connection.
@@ -291,12 +293,23 @@ func (c *Conn) Close(p *Proc) {
 	if !c.usable(p) || c.err != nil {
 		return
 	}
+	c.close(p.w)
+	c.finish(p.w)
+	c.wakeOthers(p.w)
+}
+
+// close ends the use of the connection by the program.
+func (c *Conn) close(w *World) {
 	c.err = ErrClosed
 	c.dropInbox()
-	c.finish(p.w)
-	if c.receivers.head != nil || c.writers.head != nil { // other processes of the node
-		p.w.fireAfter(0, c, wakeReceivers)
-		p.w.fireAfter(0, c, wakeWriters)
+	c.stopProbes(w)
+}
+
+// wakeOthers resumes the other processes of the node that wait for a connection that was closed.
+func (c *Conn) wakeOthers(w *World) {
+	if c.receivers.head != nil || c.writers.head != nil {
+		w.fireAfter(0, c, wakeReceivers)
+		w.fireAfter(0, c, wakeWriters)
 	}
 }
 
@@ -396,12 +409,15 @@ const (
 	wakeReceivers = iota
 	wakeWriters
 	retransmissionTimeout
+	keepAliveTimeout
 )
 
 func (c *Conn) fire(w *World, what uint64) {
 	switch what {
 	case retransmissionTimeout:
 		c.timeout(w)
+	case keepAliveTimeout:
+		c.probe(w)
 	case wakeWriters:
 		c.wakeWriters()
 	default:

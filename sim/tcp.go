@@ -259,6 +259,7 @@ func (w *World) arriveSegment(e *pending) {
 // acknowledge handles the acknowledgement of a segment. Segments that it shows to be lost are sent
 // again, and those that waited for it are sent.
 func (c *Conn) acknowledge(w *World, s *segment) {
+	c.hear(w)
 	if len(c.lost) == 0 && c.attempts == 0 || c.machineCrashed() {
 		return
 	}
@@ -293,6 +294,7 @@ func (c *Conn) acknowledge(w *World, s *segment) {
 
 // receive stores a segment at its position in the stream.
 func (c *Conn) receive(w *World, s *segment) {
+	c.hear(w)
 	at := max(s.number-c.received, 0)
 	for c.early.len() <= at {
 		c.early.push(nil)
