@@ -26,7 +26,7 @@ func TellTest(program string) error {
 		return touch(program)
 	}
 	c := exec.Command("go", "list", "-e", "-deps", "-f", sourcesFormat)
-	c.Dir, c.Env = program, append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm")
+	c.Dir, c.Env = program, append(os.Environ(), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0")
 	out, err := c.Output()
 	if err != nil {
 		return fmt.Errorf("cannot list the source files of %s: %w", program, err)

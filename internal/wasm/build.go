@@ -23,35 +23,44 @@ const oldestGo = 26
 var std embed.FS
 
 // A patch changes a file of the standard library for the simulation. If old is "", a file of folder std
-// replaces it. Otherwise the text must occur exactly once.
+// replaces or adds it. Otherwise the text must occur exactly once.
 type patch struct{ file, old, new string }
 
-const addedFile = "syscall/mmap_wasip1.go" // exists only in folder std
+// escapes patches a function that passes pointers as numbers. They must not point into the stack, which can move while the
+// goroutine waits.
+func escapes(rest string) patch {
+	return patch{"syscall/syscall_linux.go", "//go:uintptrkeepalive\n//go:nosplit\n" + rest, "//go:uintptrescapes\n//go:nosplit\n" + rest}
+}
 
 var patches = []patch{
-	{file: "net/net_fake.go"},
-	{file: "net/tcpsockopt_stub.go"},
-	{file: "net/interface_stub.go"},
-	{file: "internal/poll/fd_fsync_posix.go"},
-	{file: addedFile},
-	{"syscall/syscall_wasip1.go", "func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n\treturn 0, 0, ENOSYS", `func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {
-	return 0, 0, call(trap, a1, a2)`},
-	{"syscall/syscall_wasip1.go", `return "wasip1", nil`, `name, _ := Getenv("HOSTNAME")
-		return name, nil`},
-	// The runtime would wait for signals in a loop that never lets its poller wait for the network.
-	{"os/signal/signal_unix.go", `func loop() {
-	for {
-		process(syscall.Signal(signal_recv()))
-	}
-}`, `func loop() {
-	signals, number := os.NewFile(1<<20, "signals"), make([]byte, 1)
-	for {
-		if n, _ := signals.Read(number); n == 1 {
-			process(syscall.Signal(number[0]))
-		}
-	}
+	// System calls go to the simulated machine.
+	{file: "syscall/host_wasip1.go"},
+	{file: "runtime/linux_wasip1.go"},
+	{file: "os/signal/signal_unix.go"},
+	{file: "net/interface_linux.go"},
+	{"syscall/syscall_linux.go", "\t\"internal/runtime/syscall/linux\"\n", "\n"},
+	{"syscall/syscall_linux.go", "linux.Syscall6(", "hostCall("},
+	{"syscall/syscall_linux.go", "//go:linkname runtime_entersyscall runtime.entersyscall\nfunc runtime_entersyscall()", "\n"},
+	{"syscall/syscall_linux.go", "//go:linkname runtime_exitsyscall runtime.exitsyscall\nfunc runtime_exitsyscall()", "\n"},
+	{"syscall/syscall_linux.go", "\nfunc rawSyscallNoError(", "\n// func rawSyscallNoError("},
+	{"syscall/syscall_linux.go", "\nfunc rawVforkSyscall(", "\n// func rawVforkSyscall("},
+	{"syscall/syscall_linux.go", "//go:uintptrescapes\nfunc runtime_doAllThreadsSyscall(", "\n// func runtime_doAllThreadsSyscall("},
+	{"syscall/syscall_linux_amd64.go", "//go:noescape\nfunc gettimeofday(", "\n// func gettimeofday("},
+	escapes("//go:norace\n//go:linkname RawSyscall\n"),
+	escapes("//go:norace\n//go:linkname RawSyscall6\n"),
+	escapes("//go:linkname Syscall\n"),
+	escapes("//go:linkname Syscall6\n"),
+	{"internal/syscall/unix/fcntl_unix.go", "//go:linkname fcntl runtime.fcntl\nfunc fcntl(fd int32, cmd int32, arg int32) (int32, int32)",
+		`func fcntl(fd, cmd, arg int32) (int32, int32) {
+	r, _, errno := syscall.Syscall(syscall.SYS_FCNTL, uintptr(fd), uintptr(cmd), uintptr(arg))
+	return int32(r), int32(errno)
 }`},
 	{"os/signal/signal.go", "\tsignalWaitUntilIdle()\n", ""},
+	// Programs see Linux, but the runtime must know where it really runs.
+	{"runtime/extern.go", "const GOOS string = goos.GOOS", `const GOOS, _ string = "linux", goos.GOOS`},
+	{"runtime/netpoll.go", `GOOS == "wasip1"`, `GOARCH == "wasm"`},
+	{"runtime/proc.go", "var env string\n\tswitch GOOS {", "var env string\n\tswitch goos.GOOS {"},
+	{"runtime/runtime.go", "func syscall_Getpagesize() int { return int(physPageSize) }", "func syscall_Getpagesize() int { return 4096 }"},
 	// Other defaults of GOGC and GOMEMLIMIT save a busy server a seventh of its CPU time.
 	{"runtime/mgcpacer.go", "\treturn 100\n", "\treturn 400\n"},
 	{"runtime/mgcpacer.go", "\t\treturn math.MaxInt64\n", "\t\treturn min(192<<20, math.MaxInt64)\n"},
@@ -101,8 +110,7 @@ func compile(dir, pkg string, tags []string) ([]byte, error) {
 	if err := tool.check(); err != nil {
 		return nil, err
 	}
-	command, env := "go", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOTMPDIR=" + cache}
-	env = append(env, "GOFLAGS=-trimpath -tags="+strings.Join(tags, ","))
+	command, env := "go", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOTMPDIR=" + cache}
 	if strings.HasPrefix(tool.GOROOT, tool.GOMODCACHE) {
 		// An overlay must not replace files in the module cache, where downloaded toolchains are.
 		link := filepath.Join(cache, tool.GOVERSION)
@@ -112,21 +120,17 @@ func compile(dir, pkg string, tags []string) ([]byte, error) {
 		tool.GOROOT, command = link, filepath.Join(link, "bin", "go")
 		env = append(env, "GOROOT="+link, "GOTOOLCHAIN=local")
 	}
-	overlay, err := tool.overlay(cache)
-	if err != nil {
-		return nil, err
-	}
 	to := filepath.Join(cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(dir), hash(dir+strings.Join(tags, ","))))
 	if _, err := os.Stat(to); err != nil {
 		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute\n", pkg)
 	}
-	modules, err := unixModules(dir, env, command, filepath.Dir(overlay))
+	b := &linuxBuild{tool: tool, dir: dir, command: command, env: env, cache: cache, target: ".", tags: tags}
+	problems, err := b.build("-buildvcs=false", "-ldflags=-s -w", "-o", to)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("cannot build %s: %w", pkg, err)
 	}
-	args := append([]string{"build", "-overlay", overlay, "-buildvcs=false", "-ldflags=-s -w", "-o", to}, modules...)
-	if _, err := run(dir, env, command, args...); err != nil {
-		return nil, explain(dir, env, command, pkg, err.Error())
+	if problems != nil {
+		return nil, b.explain(pkg, problems.Error())
 	}
 	wasm, err := os.ReadFile(to)
 	if err == nil && !bytes.HasPrefix(wasm, []byte("\x00asm")) {
@@ -135,52 +139,40 @@ func compile(dir, pkg string, tags []string) ([]byte, error) {
 	return wasm, err
 }
 
-func (t toolchain) check() error {
+// minor returns 26 for Go 1.26, and the oldest release that works for a development version.
+func (t toolchain) minor() int {
 	minor := 0
-	if n, _ := fmt.Sscanf(t.GOVERSION, "go1.%d", &minor); n == 1 && minor < oldestGo {
+	if n, _ := fmt.Sscanf(t.GOVERSION, "go1.%d", &minor); n == 1 {
+		return minor
+	}
+	return oldestGo
+}
+
+func (t toolchain) check() error {
+	if t.minor() < oldestGo {
 		return fmt.Errorf("%s is too old to build programs for the simulation\nhint: install Go 1.%d or later, or change the line toolchain in go.mod", t.GOVERSION, oldestGo)
 	}
 	return nil
 }
 
-// overlay writes the changed files of the standard library and returns the file that lists them for go build.
-func (t toolchain) overlay(cache string) (string, error) {
+// patched returns the changed files of the standard library, by their paths.
+func (t toolchain) patched() (map[string][]byte, error) {
 	texts := map[string][]byte{}
-	all := t.GOROOT // of which the folder depends, so that other versions of Orrery have their own
 	for _, p := range slices.Concat(patches, stallPatches()) {
-		text := texts[p.file]
-		if text == nil {
-			var err error
-			if text, err = os.ReadFile(t.source(p.file)); err != nil && p.file != addedFile && p.file != "runtime/stall.go" {
-				return "", t.unknown(p.file)
-			}
+		path := t.source(p.file)
+		text, err := texts[path], error(nil)
+		switch {
+		case p.old == "":
+			text, err = std.ReadFile("std/" + filepath.Base(p.file) + ".txt")
+		case text == nil:
+			text, err = os.ReadFile(path)
 		}
-		if p.old == "" {
-			var err error
-			if text, err = std.ReadFile("std/" + filepath.Base(p.file) + ".txt"); err != nil {
-				return "", err
-			}
-		} else if bytes.Count(text, []byte(p.old)) != 1 {
-			return "", t.unknown(p.file)
+		if err != nil || p.old != "" && bytes.Count(text, []byte(p.old)) != 1 {
+			return nil, t.unknown(p.file)
 		}
-		texts[p.file] = bytes.Replace(text, []byte(p.old), []byte(p.new), 1)
-		all += string(texts[p.file])
+		texts[path] = bytes.Replace(text, []byte(p.old), []byte(p.new), 1)
 	}
-	dir := filepath.Join(cache, fmt.Sprintf("%s-%016x", t.GOVERSION, hash(all)))
-	replace := map[string]string{}
-	for file, text := range texts { // order-free: each goes to its own file
-		to := filepath.Join(dir, strings.ReplaceAll(file, "/", "_"))
-		if err := write(to, text); err != nil {
-			return "", err
-		}
-		replace[t.source(file)] = to
-	}
-	list, err := json.Marshal(map[string]any{"Replace": replace})
-	if err != nil {
-		return "", err
-	}
-	name := filepath.Join(dir, "overlay.json")
-	return name, write(name, list)
+	return texts, nil
 }
 
 func (t toolchain) source(file string) string {

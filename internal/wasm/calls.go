@@ -4,8 +4,8 @@ import "time"
 
 const nanosecond, microsecond = time.Nanosecond, time.Microsecond
 
-// calls are the system calls that programs can use. Others fail with ENOSYS. Most belong to WASI
-// preview 1. The last ones belong to the changed standard library.
+// calls are the functions that programs can import. Others fail with ENOSYS. All but the last two belong to WASI preview 1. Go
+// programs use them only in their runtime: their other system calls are in [linuxCalls].
 var calls = map[string]call{
 	"args_get":          {0, func(g *guest, a []uint64) errno { return g.putTexts(g.args(), a) }},
 	"args_sizes_get":    {0, func(g *guest, a []uint64) errno { return g.putSizes(g.args(), a) }},
@@ -35,25 +35,16 @@ var calls = map[string]call{
 	"fd_readdir":              {2 * microsecond, (*guest).fdReaddir},
 	"fd_seek":                 {100 * nanosecond, (*guest).fdSeek},
 	"fd_tell":                 {100 * nanosecond, (*guest).fdTell},
-	"fd_sync":                 {microsecond, (*guest).fdSync}, // Go's standard library calls file_sync instead
+	"fd_sync":                 {microsecond, (*guest).fdSync},
 	"fd_datasync":             {microsecond, (*guest).fdSync},
 	"fd_advise":               {0, succeed},
 	"fd_read":                 {2 * microsecond, (*guest).fdRead},
 	"fd_pread":                {2 * microsecond, (*guest).fdPread},
 	"fd_write":                {2 * microsecond, (*guest).fdWrite},
 	"fd_pwrite":               {2 * microsecond, (*guest).fdPwrite},
-	"sock_accept":             {5 * microsecond, (*guest).sockAccept},
-	"sock_shutdown":           {microsecond, (*guest).sockShutdown},
 
-	"file_sync":     {microsecond, (*guest).fileSync},
-	"file_map":      {10 * microsecond, (*guest).fileMap},
-	"file_unmap":    {10 * microsecond, (*guest).fileUnmap},
-	"file_msync":    {microsecond, (*guest).fileMsync},
-	"sock_open":     {5 * microsecond, (*guest).sockOpen},
-	"sock_state":    {200 * nanosecond, (*guest).sockState},
-	"sock_sendto":   {2 * microsecond, (*guest).sockSendto},
-	"sock_recvfrom": {2 * microsecond, (*guest).sockRecvfrom},
-	"stall":         {0, (*guest).stall},
+	"linux": {0, (*guest).linux},
+	"stall": {0, (*guest).stall},
 }
 
 func succeed(*guest, []uint64) errno { return 0 }

@@ -1,9 +1,7 @@
 package wasm
 
 import (
-	"encoding/json"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,15 +12,15 @@ import (
 var brokenPackage = regexp.MustCompile(`(?m)^# (\S+)|^\s*(?:imports |package )(\S+): build constraints exclude all Go files`)
 
 // explain adds to the output of a failed build how the program comes to import the broken package.
-func explain(dir string, env []string, command, pkg, problems string) error {
+func (b *linuxBuild) explain(pkg, problems string) error {
 	m := brokenPackage.FindStringSubmatch(problems)
 	var chain []string
 	if m != nil {
-		chain = importChain(dir, env, command, ".", m[1]+m[2])
+		chain = b.importChain(m[1] + m[2])
 	}
 	if len(chain) < 2 {
 		if m != nil && m[2] != "" {
-			problems += "\nhint: all its files need cgo or another system, but programs are built for GOOS=wasip1 without cgo"
+			problems += "\nhint: all its files need cgo or another system, but programs are built from the files for Linux without cgo"
 		}
 		return fmt.Errorf("%s does not build for WebAssembly:\n%s", pkg, problems)
 	}
@@ -30,24 +28,15 @@ func explain(dir string, env []string, command, pkg, problems string) error {
 		pkg, m[1]+m[2], strings.Join(chain, "\n  -> "), problems, chain[1])
 }
 
-// importChain returns the shortest chain of imports from a package to another one.
-func importChain(dir string, env []string, command, from, to string) []string {
-	out, err := run(dir, env, command, "list", "-e", "-deps", "-json=ImportPath,Imports", from)
+// importChain returns the shortest chain of imports from the program to a package.
+func (b *linuxBuild) importChain(to string) []string {
+	all, err := b.list(b.target)
 	if err != nil {
 		return nil
 	}
 	importers := map[string][]string{}
 	root := "" // go list prints it last
-	for d := json.NewDecoder(strings.NewReader(string(out))); ; {
-		var p struct {
-			ImportPath string
-			Imports    []string
-		}
-		if err := d.Decode(&p); err == io.EOF {
-			break
-		} else if err != nil {
-			return nil
-		}
+	for _, p := range all {
 		root = p.ImportPath
 		for _, imported := range p.Imports {
 			importers[imported] = append(importers[imported], p.ImportPath)

@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -40,15 +39,16 @@ type guest struct {
 	countdown api.MutableGlobal
 	panicked  any
 
-	files    map[uint32]file
-	next     uint32 // file descriptor
-	mappings []*mapping
-	changed  sim.Cond // a file may have become ready
-	random   *sim.Rand
-	port     uint16 // the last one that the machine has chosen
+	files map[uint32]file
+	next  uint32 // no lower file descriptor is free
+	linuxState
+	changed sim.Cond // a file may have become ready
+	random  *sim.Rand
+	port    uint16 // the last one that the machine has chosen
 
 	unpaid  time.Duration // CPU time that the program has used while no time passed
 	work    time.Duration // CPU time since the program last waited
+	used    time.Duration // all its CPU time
 	clock   time.Duration // its last reading of the monotonic clock
 	signals *signals
 	stalls  staller
@@ -64,7 +64,7 @@ type guest struct {
 func newGuest(p *sim.Proc, o *Options) *guest {
 	g := &guest{p: p, options: o, random: p.Rand("program"), port: firstPort, signals: &signals{}, stdout: &output{}, stderr: &output{}}
 	g.files = map[uint32]file{0: noInput{}, 1: g.stdout, 2: g.stderr, 3: &directory{}, signalFile: g.signals}
-	g.next = 4
+	g.next, g.linuxState = 4, newLinuxState()
 	p.Show(func() []sim.Field {
 		if len(g.last) == 0 {
 			return nil
@@ -72,9 +72,7 @@ func newGuest(p *sim.Proc, o *Options) *guest {
 		return []sim.Field{{Name: "printed", Value: stamp.ReplaceAllString(g.last[len(g.last)-1], "")}}
 	})
 	p.OnTerminate(func(p *sim.Proc) {
-		if g.signals.wanted {
-			g.signals.pending = append(g.signals.pending, sigterm)
-			g.changed.Signal()
+		if g.signals.send(g, sigterm) {
 			new(sim.Cond).Wait(p) // until the program exits or is killed
 		}
 	})
@@ -87,6 +85,7 @@ func (g *guest) countWork(cost time.Duration) {
 	g.countdown.Set(countdownStart)
 	work := time.Duration(countdownStart-left)*workPerCount + cost
 	g.unpaid += work
+	g.used += work
 	if g.work += work; g.work > mostWork {
 		g.p.Fail("program", "%s has computed for %v without waiting%s", g.p.Node().Name(), mostWork, g.lastLines())
 		g.work = 0
@@ -110,6 +109,9 @@ func (g *guest) ahead() time.Duration {
 	return time.Duration(float64(g.unpaid) / g.p.Node().Speed())
 }
 
+// now returns the program's wall clock.
+func (g *guest) now() time.Time { return g.dated(g.p.Now().Add(g.ahead())) }
+
 // monotonic returns the program's monotonic clock, which never goes back.
 func (g *guest) monotonic() time.Duration {
 	g.clock = max(g.clock, startOfClock+g.p.Elapsed()+g.ahead())
@@ -119,7 +121,7 @@ func (g *guest) monotonic() time.Duration {
 // at returns memory of the program. A wrong address ends the system call with an error.
 func (g *guest) at(address, size uint64) []byte {
 	b, ok := g.memory.Read(uint32(address), uint32(size))
-	if !ok {
+	if !ok || (address|size)>>32 != 0 {
 		panic(eFault)
 	}
 	return b
@@ -222,17 +224,7 @@ func (g *guest) situation() string {
 	if g.ended {
 		return "Its program has ended" + g.lastLines()
 	}
-	var ports []int
-	for _, f := range g.files { // order-free: they are sorted
-		if l, ok := f.(*listener); ok {
-			ports = append(ports, int(l.local.port))
-		}
-	}
-	if len(ports) == 0 {
-		return "Its program listens on no port" + g.lastLines()
-	}
-	slices.Sort(ports)
-	return "Its program listens on " + strings.Trim(fmt.Sprint(ports), "[]") + g.lastLines()
+	return "Its program listens on " + g.listening() + g.lastLines()
 }
 
 // lastLines returns what the program printed last, in one line.
@@ -247,7 +239,17 @@ func (g *guest) lastLines() string {
 type signals struct {
 	noClose
 	pending []byte
-	wanted  bool // the program has called signal.Notify
+	actions [65]uint64 // the handlers of sigaction
+}
+
+// send reports false if the signal has its default action.
+func (s *signals) send(g *guest, number byte) bool {
+	const byDefault, ignored = 0, 1
+	if s.actions[number] > ignored {
+		s.pending = append(s.pending, number)
+		g.changed.Signal()
+	}
+	return s.actions[number] != byDefault
 }
 
 func (s *signals) ready(bool) bool { return len(s.pending) > 0 }
@@ -263,7 +265,16 @@ func (s *signals) read(_ *guest, b []byte) (int, errno) {
 
 // System calls about the process itself.
 
-func (g *guest) procExit(a []uint64) errno { panic(sys.NewExitError(uint32(a[0]))) }
+// procExit first gives files what the program has written to their mappings.
+func (g *guest) procExit(a []uint64) errno {
+	for len(g.mappings) > 0 {
+		if m := g.mappings[0]; m.f != nil {
+			g.writeMapped(m.f)
+		}
+		g.mappings = g.mappings[1:]
+	}
+	panic(sys.NewExitError(uint32(a[0])))
+}
 
 func (g *guest) args() []string { return append([]string{g.p.Node().Name()}, g.options.Args...) }
 
@@ -306,7 +317,7 @@ func (g *guest) dated(t time.Time) time.Time {
 
 func (g *guest) clockTimeGet(a []uint64) errno {
 	if a[0] == 0 {
-		g.put64(a[2], uint64(g.dated(g.p.Now().Add(g.ahead())).UnixNano()))
+		g.put64(a[2], uint64(g.now().UnixNano()))
 	} else {
 		g.put64(a[2], uint64(g.monotonic()))
 	}
@@ -314,12 +325,16 @@ func (g *guest) clockTimeGet(a []uint64) errno {
 }
 
 func (g *guest) randomGet(a []uint64) errno {
-	for b := g.at(a[0], a[1]); len(b) > 0; b = b[min(8, len(b)):] {
+	g.fillRandom(g.at(a[0], a[1]))
+	return 0
+}
+
+func (g *guest) fillRandom(b []byte) {
+	for ; len(b) > 0; b = b[min(8, len(b)):] {
 		var random [8]byte
 		order.PutUint64(random[:], g.random.Uint64())
 		copy(b, random[:])
 	}
-	return 0
 }
 
 // subscription is what the program waits for: a time, or a file that becomes ready.

@@ -69,7 +69,7 @@ func (prog *Program) addCalls(ctx context.Context) error {
 		}
 		c, ok := calls[name]
 		if !ok {
-			c = call{0, func(*guest, []uint64) errno { return eNoSys }}
+			c = call{0, func(g *guest, _ []uint64) errno { return g.lack("the call "+name+" of WASI", eNoSys) }}
 		}
 		modules[module].NewFunctionBuilder().WithGoModuleFunction(c.host(f.ParamTypes()), f.ParamTypes(), f.ResultTypes()).Export(name)
 	}
@@ -85,7 +85,7 @@ func (prog *Program) addCalls(ctx context.Context) error {
 func (prog *Program) HasNetwork() bool {
 	return slices.ContainsFunc(prog.code.ImportedFunctions(), func(f api.FunctionDefinition) bool {
 		_, name, _ := f.Import()
-		return name == "sock_open"
+		return name == "linux"
 	})
 }
 
@@ -211,6 +211,8 @@ func (g *guest) end(status uint32) {
 	p.Print(fmt.Sprintf("exit status %d", status))
 	switch {
 	case n.Terminating():
+	case status != 0 && g.stoppedBy() != "":
+		p.World().GiveUp("%s needs %s, which is not simulated. It ended with exit status %d%s", n.Name(), g.stoppedBy(), status, g.lastLines())
 	case o.RestartOnSuccess && status == 0, o.RestartOnFailure && status != 0:
 		boots, losses := n.Incarnation(), n.Usage(sim.PowerLoss).Count
 		wait := o.RestartAfter

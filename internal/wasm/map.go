@@ -1,80 +1,332 @@
 package wasm
 
-import "github.com/orrery-sim/orrery/sim"
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
 
-// A mapping is a part of a file in the memory of the program. On a real machine both are the same pages.
-// Here, the machine copies changes: those of the file at once, and those of the memory before somebody
-// reads or syncs the file.
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// Databases reserve gigabytes of addresses for what may grow, but WebAssembly has 4 GiB in all. So a mapping that the program
+// cannot write gets only a window. If the program outgrows it, the run ends as unknown.
+const (
+	fileWindow  = 64 << 20 // in addition to the length of the file
+	emptyWindow = 32 << 20 // for addresses without a file and without access
+)
+
+// Arguments of mmap.
+const (
+	protectWrite = 2
+
+	mapShared    = 1
+	mapFixed     = 0x10
+	mapAnonymous = 0x20
+)
+
+// A region is a range of the program's memory.
+type region struct{ address, size uint64 }
+
+func (r region) end() uint64             { return r.address + r.size }
+func (r region) has(address uint64) bool { return r.address <= address && address < r.end() }
+
+func wholePages(n uint64) uint64 { return (n + pageSize - 1) &^ (pageSize - 1) }
+
+// A mapping is memory from mmap. On a real machine, a file and its mappings are the same pages. Here, the machine copies
+// changes: those of the file at once, and those of the memory before the program reads, syncs or unmaps the file.
 type mapping struct {
-	f             *sim.File
-	offset        int64
-	address, size uint64
-	shared        []byte // what the file has; nil if the program does not write to the memory
+	region
+	asked  uint64    // more than the size if it is a window
+	f      *sim.File // nil if the memory does not follow a file
+	offset int64
+	shares bool   // writes to the memory reach the file
+	shared []byte // what the file has; nil while the program cannot write to the memory
 }
 
-func (g *guest) fileMap(a []uint64) errno {
-	f, ok := g.files[uint32(a[0])].(*diskFile)
-	if !ok {
-		return eInval
+func (m *mapping) shows(f *sim.File) bool {
+	return m.f != nil && m.f.Inode().Number == f.Inode().Number
+}
+
+// part returns the mapping limited to some of its addresses.
+func (m *mapping) part(from, to uint64) *mapping {
+	p := *m
+	p.region, p.asked, p.offset = region{from, to - from}, to-from, m.offset+int64(from-m.address)
+	if to == m.end() {
+		p.asked = m.asked - (from - m.address)
 	}
-	if e := g.writeMapped(f.f); e != 0 {
-		return e
+	if m.shared != nil {
+		p.shared = m.shared[from-m.address : to-m.address]
 	}
-	m := &mapping{f: f.f, offset: int64(a[1]), address: a[2], size: a[3]}
-	b := g.at(m.address, m.size)
-	if _, err := f.f.ReadAt(g.p, b, m.offset); numberOf(err) != 0 {
-		return numberOf(err)
+	return &p
+}
+
+func (g *guest) mappingAt(address uint64) *mapping {
+	for _, m := range g.mappings {
+		if m.has(address) {
+			return m
+		}
 	}
-	if a[4] != 0 {
-		m.shared = append([]byte(nil), b...)
+	return nil
+}
+
+// addMemory takes memory for mappings, which is filled with zeros. An address of 0 means that the program has no more.
+func (g *guest) addMemory(r region) errno {
+	if r.address == 0 {
+		return g.lackMemory(r.size)
 	}
-	g.mappings = append(g.mappings, m)
+	all := append(g.spare, r)
+	slices.SortFunc(all, func(a, b region) int { return cmp.Compare(a.address, b.address) })
+	g.spare = all[:1]
+	for _, next := range all[1:] {
+		if last := &g.spare[len(g.spare)-1]; last.end() == next.address {
+			last.size += next.size
+		} else {
+			g.spare = append(g.spare, next)
+		}
+	}
 	return 0
 }
 
-func (g *guest) fileUnmap(a []uint64) errno {
-	for i, m := range g.mappings {
-		if m.address == a[0] {
-			e := g.writeMapped(m.f)
-			g.mappings = append(g.mappings[:i:i], g.mappings[i+1:]...)
-			return e
-		}
-	}
-	return 0 // memory without a file
+func (g *guest) lackMemory(size uint64) errno {
+	e := g.lack(fmt.Sprintf("a mapping of %d MiB, beyond the memory of the program", size>>20), eNoMem)
+	g.lacked.sign = "cannot allocate memory"
+	return e
 }
 
-// fileMsync stops the whole program, because it has one thread.
-func (g *guest) fileMsync(a []uint64) errno {
-	for _, m := range g.mappings {
-		if a[0] < m.address || a[0] >= m.address+m.size {
-			continue
+// allocate returns an address, or asks the program for memory.
+func (g *guest) allocate(size uint64) (uint64, errno) {
+	const wasmPage = 64 << 10
+	for i := range g.spare {
+		if r := &g.spare[i]; r.size >= size {
+			r.address, r.size = r.address+size, r.size-size
+			return r.address - size, 0
 		}
-		if e := g.writeMapped(m.f); e != 0 {
+	}
+	if size >= 1<<32 {
+		return 0, g.lackMemory(size)
+	}
+	return (size + wasmPage - 1) &^ (wasmPage - 1), eNeedsMemory
+}
+
+func (g *guest) sysMmap(a arguments) (uint64, errno) {
+	m := &mapping{asked: wholePages(a[1]), offset: int64(a[5]), shares: a[3]&mapShared != 0}
+	writes := a[2]&protectWrite != 0
+	if int64(m.asked) <= 0 || m.offset < 0 || m.offset%pageSize != 0 {
+		return 0, eInval
+	}
+	if m.size = m.asked; a[3]&mapAnonymous == 0 {
+		f, ok := g.file(a[4]).(*diskFile)
+		switch {
+		case !ok:
+			return 0, eNoDev
+		case f.flags&openAccess == openWrite, writes && m.shares && !f.writable():
+			return 0, eAccess
+		case !writes:
+			m.size = min(m.asked, wholePages(uint64(max(f.size()-m.offset, 0)))+fileWindow)
+		}
+		m.f = f.f
+	} else if a[2] == 0 {
+		m.size = min(m.asked, emptyWindow)
+	}
+	if a[3]&mapFixed == 0 {
+		return g.place(m, writes)
+	}
+	m.address, m.size = a[0], m.asked
+	if !g.isMapped(m.region) {
+		return 0, g.lack("a mapping at a fixed address outside of other mappings", eNoMem)
+	}
+	g.unmap(m.region)
+	return m.address, g.fill(m, writes)
+}
+
+func (g *guest) isMapped(r region) bool {
+	for at := r.address; at < r.end(); {
+		m := g.mappingAt(at)
+		if m == nil {
+			return false
+		}
+		at = m.end()
+	}
+	return true
+}
+
+// place finds memory for a mapping.
+func (g *guest) place(m *mapping, writes bool) (uint64, errno) {
+	address, e := g.allocate(m.size)
+	if e != 0 {
+		return address, e
+	}
+	m.address = address
+	return address, g.fill(m, writes)
+}
+
+// fill copies the file into a new mapping.
+func (g *guest) fill(m *mapping, writes bool) errno {
+	if m.f != nil {
+		e := g.writeMapped(m.f)
+		if e == 0 {
+			_, err := m.f.ReadAt(g.p, g.at(m.address, m.size), m.offset)
+			e = numberOf(err)
+		}
+		if e != 0 {
+			g.addMemory(m.region)
 			return e
 		}
-		g.pay()
-		return numberOf(m.f.Sync(g.p))
 	}
-	return eInval
+	if g.mappings = append(g.mappings, m); writes {
+		g.allowWrites(m)
+	}
+	return 0
+}
+
+func (g *guest) allowWrites(m *mapping) {
+	switch {
+	case m.f == nil || m.shared != nil:
+	case m.shares:
+		m.shared = make([]byte, m.size)
+		copy(m.shared[:m.inFile()], g.at(m.address, m.size))
+	default:
+		m.f = nil
+	}
+}
+
+// inFile returns how many bytes of the mapping are before the end of its file.
+func (m *mapping) inFile() uint64 { return min(m.size, uint64(max(m.f.Size()-m.offset, 0))) }
+
+// unmap removes a region from all mappings, clears it, and returns the parts that were mapped.
+func (g *guest) unmap(r region) (freed []region) {
+	var kept []*mapping
+	for _, m := range g.mappings {
+		from, to := max(m.address, r.address), min(m.end(), r.end())
+		if from >= to {
+			kept = append(kept, m)
+			continue
+		}
+		if m.f != nil {
+			must(g.writeMapped(m.f))
+		}
+		if m.address < from {
+			kept = append(kept, m.part(m.address, from))
+		}
+		if to < m.end() {
+			kept = append(kept, m.part(to, m.end()))
+		}
+		freed = append(freed, region{from, to - from})
+	}
+	g.mappings = kept
+	for _, r := range freed {
+		g.clearPages(r)
+	}
+	return freed
+}
+
+// clearPages does not write to pages that the program has not used, so that they take no real memory.
+func (g *guest) clearPages(r region) {
+	var zeros [pageSize]byte
+	for page := range slices.Chunk(g.at(r.address, r.size), pageSize) {
+		if !bytes.Equal(page, zeros[:len(page)]) {
+			clear(page)
+		}
+	}
+}
+
+// within returns the memory that exists for a range of addresses. It ends with the first window, because the addresses after
+// that belong to others.
+func (g *guest) within(address, size uint64) region {
+	r := region{address, wholePages(size)}
+	if address%pageSize != 0 {
+		panic(eInval)
+	}
+	for m := g.mappingAt(address); m != nil && m.end() < r.end(); m = g.mappingAt(m.end()) {
+		if m.asked > m.size {
+			r.size = m.end() - address
+		}
+	}
+	return r
+}
+
+func (g *guest) sysMunmap(a arguments) errno {
+	for _, r := range g.unmap(g.within(a[0], a[1])) {
+		g.addMemory(r)
+	}
+	return 0
+}
+
+func (g *guest) sysMremap(a arguments) (uint64, errno) {
+	const mayMove = 1
+	old, size := g.mappingAt(a[0]), wholePages(a[2])
+	switch {
+	case old == nil || old.address != a[0] || old.asked != wholePages(a[1]) || a[3] != mayMove:
+		return 0, g.lack("mremap for a part of a mapping, or without MREMAP_MAYMOVE", eInval)
+	case int64(size) <= 0:
+		return 0, eInval
+	}
+	m := &mapping{region: region{size: size}, asked: size, f: old.f, offset: old.offset, shares: old.shares}
+	address, e := g.place(m, old.shared != nil)
+	if e != 0 {
+		return address, e
+	}
+	if m.f == nil {
+		copy(g.at(address, size), g.at(old.address, old.size))
+	}
+	return address, g.sysMunmap(a)
+}
+
+// sysMprotect protects nothing. It notes what the program may write.
+func (g *guest) sysMprotect(a arguments) errno {
+	r := g.within(a[0], a[1])
+	if a[2] != 0 && (r.size < wholePages(a[1]) || !g.isMapped(r)) {
+		g.giveUp(fmt.Sprintf("more than %d MiB of reserved addresses", emptyWindow>>20))
+	}
+	for _, m := range g.mappings {
+		if a[2]&protectWrite != 0 && m.address < r.end() && r.address < m.end() {
+			g.allowWrites(m)
+		}
+	}
+	return 0
+}
+
+func (g *guest) sysMadvise(a arguments) errno {
+	const dontNeed = 4
+	if m := g.mappingAt(a[0]); a[2] == dontNeed && m != nil && m.f == nil && !m.shares {
+		g.clearPages(region{a[0], min(wholePages(a[1]), m.end()-a[0])})
+	}
+	return 0
+}
+
+func (g *guest) sysMsync(a arguments) (uint64, errno) {
+	const waits = 4
+	m := g.mappingAt(a[0])
+	switch {
+	case a[0]%pageSize != 0:
+		return 0, eInval
+	case m == nil:
+		return 0, eNoMem
+	case m.f == nil:
+		return 0, 0
+	case a[2]&waits == 0:
+		return 0, g.writeMapped(m.f)
+	}
+	return g.sync(&diskFile{f: m.f}, (*sim.File).SyncData, 0)
 }
 
 // writeMapped writes to a file what the program has changed in memory.
 func (g *guest) writeMapped(f *sim.File) errno {
-	const page = 4096
 	for _, m := range g.mappings {
-		if m.shared == nil || *m.f != *f {
+		if m.shared == nil || !m.shows(f) {
 			continue
 		}
-		b := g.at(m.address, m.size)
-		b = b[:min(int64(len(b)), max(f.Size()-m.offset, 0))] // the rest is beyond the end of the file
-		for at := 0; at < len(b); at += page {
-			end := min(at+page, len(b))
-			if string(b[at:end]) == string(m.shared[at:end]) {
+		b := g.at(m.address, m.inFile())
+		for at := 0; at < len(b); at += pageSize {
+			end := min(at+pageSize, len(b))
+			if bytes.Equal(b[at:end], m.shared[at:end]) {
 				continue
 			}
 			e := numberOf(f.WriteAt(g.p, b[at:end], m.offset+int64(at)))
 			if e == eNoSpace {
 				g.stderr.write(g, []byte("fatal error: fault\n[signal SIGBUS: bus error]\n")) // as Go's runtime does
+				g.mappings = nil
 				g.procExit([]uint64{2})
 			}
 			if e != 0 {
@@ -89,8 +341,12 @@ func (g *guest) writeMapped(f *sim.File) errno {
 // updateMapped copies a part of a file to all places in memory that show it.
 func (g *guest) updateMapped(f *sim.File, b []byte, at int64) {
 	for _, m := range g.mappings {
+		if !m.shows(f) {
+			continue
+		}
+		g.checkWindow(m)
 		from, to := max(at, m.offset), min(at+int64(len(b)), m.offset+int64(m.size))
-		if from >= to || *m.f != *f {
+		if from >= to {
 			continue
 		}
 		part := b[from-at : to-at]
@@ -98,5 +354,27 @@ func (g *guest) updateMapped(f *sim.File, b []byte, at int64) {
 		if m.shared != nil {
 			copy(m.shared[from-m.offset:], part)
 		}
+	}
+}
+
+// resizeMapped shows the new length of a file in its mappings.
+func (g *guest) resizeMapped(f *sim.File, before int64) {
+	for _, m := range g.mappings {
+		if !m.shows(f) {
+			continue
+		}
+		g.checkWindow(m)
+		if from, to := m.inFile(), min(m.size, uint64(max(before-m.offset, 0))); from < to {
+			g.clearPages(region{m.address + from, to - from})
+			if m.shared != nil {
+				clear(m.shared[from:to])
+			}
+		}
+	}
+}
+
+func (g *guest) checkWindow(m *mapping) {
+	if m.asked > m.size && m.f.Size()-m.offset > int64(m.size) {
+		g.giveUp(fmt.Sprintf("a file that grows by more than %d MiB within one mapping", fileWindow>>20))
 	}
 }

@@ -1,6 +1,11 @@
 package wasm
 
-import "github.com/orrery-sim/orrery/sim"
+import (
+	"maps"
+	"slices"
+
+	"github.com/orrery-sim/orrery/sim"
+)
 
 // Run runs the program in a process, without ending the node afterwards, and returns its exit status. The function
 // receive gets the lines of its standard output, and [Process.Send] writes to its standard input. It ignores the options
@@ -22,10 +27,9 @@ func (prog *Program) Run(p *sim.Proc, o Options, receive func(line string)) uint
 // closeAll closes the files of a program whose node lives on.
 func (g *guest) closeAll() {
 	g.ended = true
-	for fd := range g.next {
-		if f := g.files[fd]; f != nil && g.p.Node().Up() {
-			delete(g.files, fd)
-			f.close(g)
+	for _, fd := range slices.Sorted(maps.Keys(g.files)) {
+		if g.p.Node().Up() {
+			g.close(fd)
 		}
 	}
 }

@@ -39,6 +39,9 @@ const (
 	// one period, however many points it passes. That is shorter than an outage.
 	stallPeriod = 200 * time.Millisecond
 
+	// pointsPerCall is roughly the number of points that one call of the standard library passes.
+	pointsPerCall = 8
+
 	wantFrames = -1
 	never      = math.MaxUint16 // passes until the next question
 )
@@ -144,7 +147,9 @@ func (g *guest) decideAimed(p *point, hasFrames bool) (sleep time.Duration) {
 		case endsWithPath(line, x.Line):
 			sleep, s.direct[x.Line] = max(sleep, x.Duration), s.direct[x.Line] || !p.library
 		case endsWithPath(line[:max(strings.LastIndex(line, ":"), 0)], x.Line): // a whole file
-			sleep = max(sleep, x.Duration)
+			if !p.library || s.rand.IntN(pointsPerCall) == 0 {
+				sleep = max(sleep, x.Duration)
+			}
 		}
 	}
 	if sleep == 0 && s.longest > 0 && s.rand.IntN(s.gapOf(p)) == 0 {

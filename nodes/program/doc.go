@@ -106,8 +106,9 @@
 //
 //   - The host name is the name of the node. The names of all nodes resolve to addresses: 10.0.0.1 is the
 //     first node of the world. Other names do not exist.
-//   - TCP and UDP between the nodes. Node.Terminate sends SIGTERM.
-//   - An empty disk with the folder /tmp. It survives crashes as sim.Disk describes. In scenarios, it has 512 MiB by default.
+//   - The system calls of Linux for files, locks, pipes, mapped memory and sockets: see docs/compared-with-linux.md.
+//   - TCP and UDP between the nodes. Ports on 127.0.0.1 are private. Node.Terminate sends SIGTERM.
+//   - An empty disk with the folder /tmp. It survives crashes as ext4 does. In scenarios, it has 512 MiB by default.
 //   - One core, and by default 256 MiB of memory. The default of GOGC is 400, which makes runs faster.
 //   - The arguments and variables in Options. It cannot reach anything on the machine that runs the
 //     simulation.
@@ -124,9 +125,8 @@
 //
 // # Limits
 //
-//   - Go packages must compile for GOOS=wasip1. There is no cgo. Modules that lock files or map them into
-//     memory, such as bbolt and Badger, are compiled from the files that they have for FreeBSD.
+//   - Go packages are compiled from the files that they have for Linux, without cgo and assembly.
+//   - A system call that is not simulated fails, and the report names it. If that stops the program, the run ends as unknown.
 //   - A crash or a kill loses what the program has changed in mapped memory since its last msync.
-//   - All files were last modified in 1970.
 //   - A server sees the address of a client, but not its port.
 package program

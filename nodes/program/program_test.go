@@ -71,13 +71,13 @@ func TestFiles(t *testing.T) {
 	mustContain(t, runAlone(t, Options{Args: []string{"files"}}), `
 a: ticks during the sync: 3
 a: end: "two\n" <nil>
-a: /data 0 true <nil>
-a: /data/new 0 true <nil>
+a: /data 4096 true <nil>
+a: /data/new 4096 true <nil>
 a: /data/new/a 4 false <nil>
 a: /data/new/b 0 false <nil>
 a: memory: "aXcd", file: "aXcd"
 a: synced: true
-a: not empty: remove /data/new: Directory not empty
+a: not empty: remove /data/new: directory not empty
 a: removed: true
 a: exit status 0
 ok
@@ -92,7 +92,7 @@ func TestFullDisk(t *testing.T) {
 		n.SetDisk(sim.DiskConfig{Ext4: true})
 		w.At(time.Second/2, "full", func() { n.Disk().Degrade(sim.DiskFault{Full: true}) })
 	}), `
-a: written: 96 write a: No space left on device
+a: written: 96 write a: no space left on device
 a: written: 0 true
 a: synced
 a: fatal error: fault
@@ -109,9 +109,9 @@ func TestHost(t *testing.T) {
 		t.Fatal(err)
 	}
 	mustContain(t, runAlone(t, Options{Args: []string{"host", source}, Env: []string{"GIVEN=1"}}), `
-a: file: open /etc/passwd: No such file or directory
-a: source: stat `[1:]+source+`: No such file or directory
-a: address: dial tcp 192.0.2.1:80: connect: Host is unreachable
+a: file: open /etc/os-release: no such file or directory
+a: source: stat `[1:]+source+`: no such file or directory
+a: address: dial tcp 192.0.2.1:80: connect: no route to host
 a: name: lookup example.com: no such host
 a: command: true
 a: variables: [HOSTNAME=a HOME=/ PWD=/ GIVEN=1]
@@ -239,7 +239,7 @@ func TestHTTP(t *testing.T) {
 	text := conversation(load(t), 1)
 	mustContain(t, text, "client: 200 a says GET to you <nil>\n", "client: 200 b says POST to a <nil>\n",
 		"client: 502 Post \"http://c:8080/hello\": context deadline exceeded <nil>\n",
-		"got terminated", "b: exit status 0\n", "connect: Connection refused <nil>\n", "\nok\n")
+		"got terminated", "b: exit status 0\n", "connect: connection refused <nil>\n", "\nok\n")
 	if t.Failed() {
 		return
 	}

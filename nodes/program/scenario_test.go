@@ -53,7 +53,7 @@ func TestUnsupported(t *testing.T) {
 		t.Fatal("the program was built")
 	}
 	mustContain(t, err.Error(), ". imports example.com/shop/lock, which does not build for WebAssembly:\n",
-		"  example.com/shop\n  -> example.com/shop/store\n  -> example.com/shop/lock\n", "undefined: syscall.Mkfifo\n",
+		"  example.com/shop\n  -> example.com/shop/store\n  -> example.com/shop/lock\n", "undefined: syscall.Kqueue\n",
 		"hint: import example.com/shop/store only in files with the line //go:build !wasip1")
 	if _, err = Build("testdata/unsupported", "./store"); err == nil || !strings.Contains(err.Error(), "does not build") {
 		t.Errorf("a package that is not a program: %v", err)

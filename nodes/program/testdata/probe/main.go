@@ -56,7 +56,7 @@ func main() {
 
 // reachHost tries to reach the machine that runs the simulation.
 func reachHost() {
-	_, err := os.ReadFile("/etc/passwd")
+	_, err := os.ReadFile("/etc/os-release")
 	fmt.Println("file:", err)
 	_, err = os.Stat(os.Args[2])
 	fmt.Println("source:", err)

@@ -2,5 +2,5 @@ package lock
 
 import "syscall"
 
-// Lock locks a file.
-func Lock(fd int) error { return syscall.Mkfifo("lock", 0o600) }
+// Lock watches a file, with a call that Linux lacks.
+func Lock(fd int) (int, error) { return syscall.Kqueue() }
