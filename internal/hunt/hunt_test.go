@@ -61,3 +61,25 @@ func TestClientsCannotLookIntoServers(t *testing.T) {
 		t.Errorf("the checks are %v", got)
 	}
 }
+
+func TestGainsLeaveOutQuickMutantsAndCountMissesApart(t *testing.T) {
+	took := func(spent time.Duration, failures int) result { return result{spent, make([]find, failures)} }
+	var g gains
+	g.add(took(2*time.Second, 4), took(time.Millisecond, 1))
+	g.add(took(8*time.Second, 0), took(time.Second, 4))   // 32
+	g.add(took(4*time.Second, 1), took(8*time.Second, 0)) // 1/2
+	g.add(took(8*time.Second, 0), took(8*time.Second, 0))
+	want := "The 2 mutants that took more than a second before are found 4.0 times sooner (geometric mean).\n" +
+		"Both searches miss 1 more. With these as a factor of 1, the mean is 2.5."
+	if got := g.String(); got != want {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestMutantOfAnotherWorkloadGetsItsStorm(t *testing.T) {
+	var out strings.Builder
+	all := table{hunter: counting()}
+	if err := all.write(&out, []string{"zab/ignores-tokens"}); err != nil || !strings.Contains(out.String(), "tokens (storm-locks) |") {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+}

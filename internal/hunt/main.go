@@ -9,11 +9,11 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io"
 	"log"
-	"math"
 	"os"
 	"os/exec"
 	"runtime"
@@ -63,6 +63,7 @@ func cpuTime() time.Duration {
 type target struct {
 	system *scenarios.System
 	mutant string
+	storm  string // "storm", unless the mutant needs the workload or the checks of another
 }
 
 func (t target) String() string { return t.system.Name + "/" + t.mutant }
@@ -71,7 +72,7 @@ func targets(names []string) ([]target, error) {
 	var all, chosen []target
 	for _, s := range nodes.All {
 		for _, m := range s.Mutants {
-			all = append(all, target{s, m.Name})
+			all = append(all, target{s, m.Name, cmp.Or(m.Storm, "storm")})
 		}
 	}
 	if len(names) == 0 {
@@ -93,7 +94,7 @@ type table struct {
 	against string
 	clients bool
 
-	gains       []float64 // for mutants that took the earlier storm more than a second
+	gains       gains
 	now, before actions
 }
 
@@ -116,15 +117,14 @@ func (t *table) write(out io.Writer, names []string) error {
 	if t.against != "" {
 		lines.Printf("Before (%s): %v.", t.against, t.before)
 	}
-	if len(t.gains) > 0 {
-		lines.Printf("The %d mutants that took more than a second before are found %.1f times sooner (geometric mean).",
-			len(t.gains), geometricMean(t.gains))
+	if len(t.gains.factors) > 0 {
+		lines.Print(t.gains)
 	}
 	return nil
 }
 
 func (t *table) row(m target) ([]string, error) {
-	storm, err := m.system.Scenario("storm")
+	storm, err := m.system.Scenario(m.storm)
 	if err != nil {
 		return nil, err
 	}
@@ -144,20 +144,30 @@ func (t *table) row(m target) ([]string, error) {
 		if before, err = t.huntBefore(m); err != nil {
 			return nil, err
 		}
-		if before.seconds() > 1 {
-			t.gains = append(t.gains, before.seconds()/all.seconds())
-		}
+		t.gains.add(before, all)
 	}
 	seed, check := "", ""
 	if len(all.found) > 0 {
 		seed, check = fmt.Sprint(all.found[0].seed), all.found[0].check
 	}
-	return []string{m.String(), all.String(), clients.String(), before.String(), seed, check}, nil
+	name := m.String()
+	if m.storm != "storm" {
+		name += " (" + m.storm + ")"
+	}
+	return []string{name, all.String(), clients.String(), before.String(), seed, check}, nil
 }
 
 // huntBefore runs an earlier storm file on today's code. A file keeps its schedule, so only the search differs.
+// The result is empty if the commit did not have the file.
 func (t *table) huntBefore(m target) (result, error) {
-	file := t.against + ":nodes/" + m.system.Name + "/scenarios/storm.yaml"
+	path := "nodes/" + m.system.Name + "/scenarios/" + m.storm + ".yaml"
+	switch listed, err := exec.Command("git", "ls-tree", "--full-tree", t.against, path).Output(); {
+	case err != nil:
+		return result{}, fmt.Errorf("git ls-tree %s: %w", t.against, err)
+	case len(listed) == 0:
+		return result{}, nil
+	}
+	file := t.against + ":" + path
 	text, err := exec.Command("git", "show", file).Output()
 	if err != nil {
 		return result{}, fmt.Errorf("git show %s: %w", file, err)
@@ -169,12 +179,4 @@ func (t *table) huntBefore(m target) (result, error) {
 		return result{}, err
 	}
 	return t.hunt(storm, m.mutant, &t.before)
-}
-
-func geometricMean(list []float64) float64 {
-	sum := 0.0
-	for _, x := range list {
-		sum += math.Log(x)
-	}
-	return math.Exp(sum / float64(len(list)))
 }

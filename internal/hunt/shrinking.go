@@ -56,7 +56,7 @@ type shrunk struct {
 
 // shrinkFirst returns nil if the storm does not find the mutant in time.
 func (h hunter) shrinkFirst(m target) (*shrunk, error) {
-	storm, err := m.system.Scenario("storm")
+	storm, err := m.system.Scenario(m.storm)
 	if err != nil {
 		return nil, err
 	}
