@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"os"
 	"os/exec"
@@ -78,4 +79,38 @@ func BenchmarkRunMemory(b *testing.B) {
 		b.ReportMetric(peak(overload, "5m")/1024, "limit-MB")
 		b.ReportMetric(peak(parallel, "5m")/1024, "limit-with-stacks-MB")
 	}
+}
+
+// BenchmarkEventCost compares the CPU time of an event with that of an earlier build, which ORRERY_BEFORE names. Both run
+// the same storm files, in turn.
+func BenchmarkEventCost(b *testing.B) {
+	before := os.Getenv("ORRERY_BEFORE")
+	if before == "" {
+		b.Skip("ORRERY_BEFORE names no program")
+	}
+	orrery := buildOrrery(b)
+	for _, system := range []string{"commit", "txn"} {
+		b.Run(system, func(b *testing.B) {
+			var then, now float64
+			file := filepath.Join("..", "nodes", system, "scenarios", "35ea562", "storm.yaml")
+			for b.Loop() {
+				then += eventCost(b, before, file)
+				now += eventCost(b, orrery, file)
+			}
+			b.ReportMetric(then/float64(b.N), "before-ns/event")
+			b.ReportMetric(now/float64(b.N), "ns/event")
+			b.ReportMetric(now/then, "ratio")
+		})
+	}
+}
+
+// eventCost returns the CPU nanoseconds per event of a short sweep. Seeds may fail.
+func eventCost(b *testing.B, orrery, file string) float64 {
+	c := exec.Command(orrery, "sweep", file, "--seeds", "8", "--workers", "1", "--json")
+	out, err := c.Output()
+	var sweep struct{ Events float64 }
+	if bad := json.Unmarshal(out, &sweep); bad != nil || sweep.Events == 0 {
+		b.Fatalf("%v printed no events: %v", c, errors.Join(err, bad))
+	}
+	return float64(c.ProcessState.UserTime()+c.ProcessState.SystemTime()) / sweep.Events
 }
