@@ -21,6 +21,7 @@ type fleet struct {
 
 type device struct {
 	gateway string // of its session, or ""
+	start   uint64 // of that gateway when it opened the session
 	attempt int    // number of all attempts to connect
 	failed  int    // number of those since the last session
 	timer   sim.Timer
@@ -88,7 +89,7 @@ func (f *fleet) handle(p *sim.Proc, m sim.Message) {
 			return
 		}
 		d.timer.Stop()
-		d.gateway, d.failed = m.From, 0
+		d.gateway, d.start, d.failed = m.From, r.start, 0
 		if f.Lease > 0 {
 			d.lapse.Stop()
 			f.renew(p, r.Device)
@@ -138,16 +139,17 @@ func (f *fleet) beat(p *sim.Proc, gateway string) {
 		if err != nil && !sim.NothingDone(err) && p.Elapsed()-heard < f.KeepAlive {
 			continue
 		}
-		if known != 0 && start != known {
-			f.disconnect(p, gateway)
+		if known != 0 || start != 0 {
+			f.disconnect(p, gateway, start)
 		}
 		known, heard = start, p.Elapsed()
 	}
 }
 
-func (f *fleet) disconnect(p *sim.Proc, gateway string) {
+// disconnect ends the sessions that a gateway has opened in another start. A start of 0 means that it does not answer.
+func (f *fleet) disconnect(p *sim.Proc, gateway string, start uint64) {
 	for i := range f.devices {
-		if d := &f.devices[i]; d.gateway == gateway {
+		if d := &f.devices[i]; d.gateway == gateway && d.start != start {
 			d.timer.Stop()
 			d.lapse.Stop()
 			f.lose(p, d)

@@ -37,7 +37,7 @@ func (c *cluster) gateway(p *sim.Proc) {
 		g.waiting = g.waiting[1:]
 		p.Work(c.Handshake)
 		g.sessions[next.Device] = true
-		p.Send(c.city, Accepted(next))
+		p.Send(c.city, Accepted{next.Device, next.Attempt, g.start})
 	}
 }
 

@@ -6,7 +6,11 @@ import "github.com/orrery-sim/orrery/checker"
 type Connect struct{ Device, Attempt int }
 
 // Accepted says that a device has a session.
-type Accepted Connect
+type Accepted struct {
+	Device, Attempt int
+
+	start uint64 // of the gateway, as in the answer to a [Beat]: a late message can be from before a restart
+}
 
 // Full says that a gateway has refused a device.
 type Full Connect
