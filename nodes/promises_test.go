@@ -19,7 +19,7 @@ func TestPromises(t *testing.T) {
 		{"quorum-sloppy-alone", "shares-substitute", 1, 1},
 		{"quorum-unsynced-ack", "acknowledges-from-memory", 1, 40},
 		{"shard-reads-unsynced", "reads-unsynced", 1, 20},
-		{"txn-lost-append", "skips-lost-intent", 1, 6},
+		{"txn-lost-append", "", 1, 6},
 		{"zab-late-commit", "", 3, 3},
 		{"zab-lock-orphan", "leaves-orphans", 1, 12},
 		{"zab-lock-storm", "leaves-orphans", 1, 10},

@@ -190,7 +190,11 @@ func (g *Group) campaign(p *sim.Proc) {
 func (g *Group) Leads() bool { return g.role == etcd.StateLeader }
 
 // Lead makes the server the leader: it asks the current one to step down, or starts an election if there is none.
+// A candidate waits for its votes, which need two syncs and a round trip. A new election would discard them.
 func (g *Group) Lead(p *sim.Proc) {
+	if g.node.BasicStatus().RaftState == etcd.StateCandidate {
+		return
+	}
 	if g.lead == etcd.None {
 		g.campaign(p)
 	} else {

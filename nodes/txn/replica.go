@@ -29,6 +29,7 @@ type replica struct {
 	order    uint64                // of the last command that it proposed
 	moveAt   time.Duration         // when it moves a replica
 	splits   bool
+	leads    bool // it was the leader of the log at the last heartbeat
 }
 
 // lastRead is the latest time at which a key was read, and the transaction that did, or "" for several. Nobody else
@@ -73,6 +74,10 @@ func (r *replica) holds(p *sim.Proc, upTo Time) bool {
 
 // tend takes or extends the lease, and divides or moves the range when that is due.
 func (r *replica) tend(p *sim.Proc) {
+	if r.Leads() && !r.leads && len(r.proposed) > 0 {
+		r.changed.Broadcast() // see propose
+	}
+	r.leads = r.Leads()
 	l, now := r.Lease, r.clock.now(p)
 	expires := now + Time(r.server.Lease)
 	switch {
@@ -153,10 +158,10 @@ func (r *replica) propose(p *sim.Proc, c Command) bool {
 		c.Order = r.order
 		r.proposed[c.Order] = false
 		text := kit.Encode(c)
-		for again := p.Elapsed(); r.leased && r.Lease.Number == c.Lease && r.Order < c.Order; {
-			if p.Elapsed() >= again {
+		for again, led := p.Elapsed(), false; r.leased && r.Lease.Number == c.Lease && r.Order < c.Order; {
+			if p.Elapsed() >= again || r.Leads() && !led { // a leader drops proposals while it hands over
 				r.Propose(text)
-				again = p.Elapsed() + r.Retry
+				again, led = p.Elapsed()+r.Retry, r.Leads()
 			}
 			r.changed.WaitTimeout(p, again-p.Elapsed())
 		}

@@ -64,7 +64,7 @@ type mutants struct {
 	RecoversBlindly    bool `breaks:"T1: an intent that was resolved already counts as never written" scenario:"crashes" check:"isolated" seeds:"20"`
 	ForgetsReads       bool `breaks:"T1: a transaction writes a key at a time at which another one has read it" scenario:"clocks" check:"isolated" seeds:"5"`
 	SkipsRefresh       bool `breaks:"T1: a transaction commits later than it has read, and does not check its reads again" scenario:"clocks" check:"isolated" seeds:"5"`
-	SkipsLostIntent    bool `breaks:"T1: a write builds on an older intent of its transaction, and hides that the one between them got lost" scenario:"lease-transfers" check:"isolated" seeds:"20"`
+	SkipsLostIntent    bool `breaks:"T1: a write builds on an older intent of its transaction, and hides that the one between them got lost" scenario:"lease-changes" check:"isolated" seeds:"20"`
 	IgnoresUncertainty bool `breaks:"T2: a read ignores values that are newer than itself by less than max-offset" scenario:"clocks" check:"linearizable-keys" seeds:"5"`
 	IgnoresExpiry      bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
 	ResumesLease       bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
