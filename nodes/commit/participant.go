@@ -80,7 +80,9 @@ func (s *server) replay(p *sim.Proc, e entry) {
 				}
 			}
 		}
-		s.parts[e.ID].phase = e.Phase
+		if !s.ForgetsVote {
+			s.parts[e.ID].phase = e.Phase
+		}
 	default:
 		s.end(p, e.ID, e.Phase)
 	}

@@ -66,6 +66,7 @@ type mutants struct {
 	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3" storm:"storm-crashes"`
 	ForgetsLocks     bool `breaks:"C2: a restarted participant does not lock the keys of its prepared transactions again" scenario:"crashes" check:"isolated" seeds:"10"`
 	AbortsUndecided  bool `breaks:"C1: recovery takes a transaction for aborted while its coordinator still collects votes" scenario:"storm" check:"atomic" seeds:"20"`
+	ForgetsVote      bool `breaks:"C2: a restarted participant forgets that it has voted yes, and drops the writes of a committed transaction" scenario:"storm" check:"isolated" seeds:"20"`
 }
 
 // counts become the measures of a run.

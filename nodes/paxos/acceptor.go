@@ -74,7 +74,8 @@ func (s *server) follow(p *sim.Proc, ballot, chosen uint64) {
 		return
 	}
 	s.heard, s.behind = p.Elapsed(), max(s.behind, chosen)
-	for v := s.votes[s.Length+1]; v.Index != 0 && v.Index <= chosen && v.Ballot == ballot; v = s.votes[s.Length+1] {
+	isKnown := func(v Vote) bool { return v.Index != 0 && v.Index <= chosen && (v.Ballot == ballot || s.LearnsOldVote) }
+	for v := s.votes[s.Length+1]; isKnown(v); v = s.votes[s.Length+1] {
 		s.decide(p, v.Entry)
 	}
 	if s.behind > s.Length {

@@ -94,5 +94,12 @@ func (b *broker) produce(p *sim.Proc, shard int, m numbered) error {
 	if repeated {
 		return b.Append(p, shard, b.Acks == "all") // the producer did not get the first answer: wait for the event
 	}
-	return b.Append(p, shard, b.Acks == "all", logged{Record{Event: m.Event}, m.Sequence})
+	err := b.Append(p, shard, b.Acks == "all", logged{Record{Event: m.Event}, m.Sequence})
+	if b.AcknowledgesDeposed && errors.Is(err, insync.ErrDeposed) {
+		for b.Copies[shard].Safe <= len(log) {
+			b.Changed.Wait(p)
+		}
+		return nil
+	}
+	return err
 }

@@ -111,6 +111,7 @@ type mutants struct {
 	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
 	ServesUnreplicated   bool `breaks:"Q2: consumers get events that some copies lack, and skip those that replace them" scenario:"storm" check:"processed" seeds:"60"`
 	RenumbersRetries     bool `breaks:"Q3: a producer sends an event again under a new sequence number" scenario:"storm" check:"once" seeds:"20"`
+	AcknowledgesDeposed  bool `breaks:"Q1: a replaced primary acknowledges an event once the log of its successor is safe up to that offset" scenario:"deposed-primary" check:"acknowledged-events" seeds:"20"`
 }
 
 // counts become the measures of a run.

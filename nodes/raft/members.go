@@ -59,7 +59,9 @@ func (c Change) encode() *pb.ConfChangeV2 {
 // handOver lets another member start an election at once (Ongaro, section 3.10). The others vote although they
 // hear from this leader, so it can no longer rely on a lease.
 func (s *server) handOver(to uint64) {
-	s.lease, s.leaseless = 0, true
+	if !s.TransferKeepsLease {
+		s.lease, s.leaseless = 0, true
+	}
 	s.leases.givenUp[s.hard.Term] = true
 	s.raft.TransferLeader(to)
 }

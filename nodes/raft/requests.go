@@ -130,7 +130,7 @@ func (s *server) read(p *sim.Proc, m sim.Message, c kit.Command) {
 	if s.ReadsOldCommit {
 		r.index = s.hard.Commit
 	}
-	left := s.lease - p.Elapsed()
+	left := s.lease - s.leaseClock(p)
 	if left > 0 {
 		r.round = 0
 	}
@@ -139,6 +139,14 @@ func (s *server) read(p *sim.Proc, m sim.Message, c kit.Command) {
 		s.ask(p)
 	}
 	s.answerReads(p)
+}
+
+// leaseClock reads the monotonic clock, which never jumps.
+func (s *server) leaseClock(p *sim.Proc) time.Duration {
+	if s.LeaseOnWallClock {
+		return time.Duration(p.Now().UnixNano())
+	}
+	return p.Elapsed()
 }
 
 // answerReads answers the reads that are now safe.
@@ -162,7 +170,7 @@ func (s *server) answerReads(p *sim.Proc) {
 // ask begins a round of heartbeats.
 func (s *server) ask(p *sim.Proc) {
 	s.round++
-	s.asked, s.acks = p.Elapsed(), append(s.acks[:0], s.id)
+	s.asked, s.acks = s.leaseClock(p), append(s.acks[:0], s.id)
 	s.heartbeat = &Heartbeat{s.id, s.hard.Term, s.round}
 	s.askAgain(p)
 	s.count(p)

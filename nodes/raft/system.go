@@ -88,6 +88,8 @@ type mutants struct {
 	LostIsFailed            bool `breaks:"R1: reports a write as failed when its outcome is unknown" scenario:"partial-partition-off" check:"linearizable" seeds:"30"`
 	ReadsOldCommit          bool `breaks:"R1: a new leader answers reads before it has committed an entry of its term" scenario:"first-reads" check:"linearizable" seeds:"5"`
 	CountsOldHeartbeats     bool `breaks:"R1: late answers to earlier heartbeats confirm a new read" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
+	TransferKeepsLease      bool `breaks:"R1: a leader that hands over still answers reads under its lease" scenario:"lease-transfer" check:"linearizable" seeds:"5"`
+	LeaseOnWallClock        bool `breaks:"R1: the leader measures its lease with a clock that can jump back" scenario:"lease-clock" check:"linearizable" seeds:"40"`
 }
 
 // cluster is the state that the servers and clients of a run share.

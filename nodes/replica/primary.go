@@ -119,6 +119,10 @@ func (s *server) fetch(p *sim.Proc, f Fetch) Batch {
 	leads := func() bool { return s.Leads && s.Epoch == f.Epoch }
 	after := f.Log.Length
 	if common := s.Common(&f.Log); common < after && !s.IgnoresDivergence {
+		if s.CountsDivergentLog && leads() {
+			s.acked[f.From] = max(s.acked[f.From], after)
+			s.advance(p)
+		}
 		after = common
 	} else if leads() {
 		s.acked[f.From] = max(s.acked[f.From], after)

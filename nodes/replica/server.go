@@ -112,7 +112,9 @@ func (s *server) learn(p *sim.Proc, epoch uint64, primary string) {
 func (s *server) prepare(p *sim.Proc, m Prepare) (any, error) {
 	if !s.FollowsDeposedPrimary {
 		s.learn(p, m.Epoch, "")
-		s.Sync(p)
+		if !s.PromisesBeforeSync {
+			s.Sync(p)
+		}
 		if s.Epoch != m.Epoch || s.Leader != "" { // the epoch has a primary, or is over
 			return nil, sim.ErrRefused
 		}

@@ -86,6 +86,8 @@ type mutants struct {
 	RestartForgetsLease    bool `breaks:"P6: after a restart, a monitor votes while the old primary may still have a lease" scenario:"lease-restart" check:"fenced" seeds:"10"`
 	IgnoresOldTokens       bool `breaks:"P3: ignores session tokens from before a failover" scenario:"failover-sessions" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
 	AnswersAfterWait       bool `breaks:"P3: a lagging replica waits, then answers with stale data" scenario:"own-post-token" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
+	PromisesBeforeSync     bool `breaks:"P9: a server promises a new epoch before that is on its disk" scenario:"storm" check:"persistence" seeds:"10"`
+	CountsDivergentLog     bool `breaks:"P2: the primary takes the length of a replica's log for an acknowledgement, although its entries differ" scenario:"divergent-tail" check:"acknowledged-writes" seeds:"5"`
 }
 
 // counts become the measures of a run.

@@ -248,7 +248,10 @@ func (r *replica) noteRead(key string, at Time, txn string) {
 func (r *replica) append(q Request, m Append) (Answer, *Intent) {
 	row := r.Rows[q.Key]
 	newest := row.before(math.MaxInt64)
-	value, at := newest.Value, max(q.At, newest.At+1, r.Lease.Begins)
+	value, at := newest.Value, max(q.At, newest.At+1)
+	if !r.LeaseForgetsReads {
+		at = max(at, r.Lease.Begins)
+	}
 	switch i := row.Intent; {
 	case i != nil && i.ID != q.Txn.ID:
 		return Answer{Conflict: i.Txn}, nil

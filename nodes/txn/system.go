@@ -69,6 +69,7 @@ type mutants struct {
 	IgnoresExpiry      bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
 	ResumesLease       bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
 	RepeatsCommitted   bool `breaks:"T1: a gateway that misses an intent starts again, although others may have committed the transaction" scenario:"overtaken-commit" check:"isolated" seeds:"20"`
+	LeaseForgetsReads  bool `breaks:"T1: a new leaseholder allows writes before its lease, under the reads of the last one" scenario:"moving-reads" check:"isolated" seeds:"10"`
 }
 
 // counts become the measures of a run.

@@ -116,7 +116,8 @@ func (s *server) follow(p *sim.Proc, chosen Notice) {
 					s.Append(p, e)
 				}
 			}
-			if !s.AcknowledgesBeforeSync {
+			isHistory := m.Entries[0].Epoch < s.Epoch
+			if early := s.AcknowledgesBeforeSync || s.AcknowledgesHistory && isHistory; !early {
 				s.Sync(p)
 			}
 			s.Oracle.Promise(p, s.Replica, s.Length)

@@ -1,11 +1,13 @@
 scenario: lease-transfer
-shows: A leader that hands over gives up its lease. So it answers no stale reads when it is cut off at that moment.
-tags: [leadership transfer, lease, stale read]
+shows: A leader hands over, and never hears of its successor. It has given up its lease, so it answers no stale read.
+tags: [lease, stale read, leadership transfer]
 system: raft
-knobs: {reads: lease}
-workload: {kind: register, clients: 8, keys: 2, every: 10ms}
+nodes: 3
+knobs: {reads: lease, retry: 100ms}
+workload: {kind: register, clients: 6, keys: 1, every: 50ms, reads: 0.8, timeout: 300ms}
 faults:
-  - "every 3s until 20s: do transfer-leadership random 1 of followers and after 104ms isolate leader for 900ms"
-run: 20s
-settle: 5s
+  - "at 3s: do transfer-leadership random 1 of followers"
+  - "after leader sends MsgTimeoutNow for 1s: cut followers -> leader"
+run: 5s
+settle: 3s
 expect: ok
