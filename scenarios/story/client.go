@@ -51,6 +51,10 @@ func (t *telling) answers(op *checker.Operation) (first, from *sim.Event) {
 // history tells why an operation returned what it did. The others contradict it.
 func (t *telling) history(ops []checker.Operation) {
 	op := &ops[0]
+	if t.missing(op) {
+		return
+	}
+	defer t.between(ops)
 	if op.Key == "" {
 		t.transactions(ops)
 		return
@@ -263,15 +267,18 @@ func (t *telling) confirmed(w *checker.Operation) (request, answer *sim.Event) {
 	return request, answer
 }
 
-// exchange returns the last request of an operation and the delivery of its reply, if they are bytes on a connection, as
-// programs send them, or nil. Such messages do not name the request that they answer, so the reply gets its number here.
+// exchange returns the first request of an operation to the server that answered, and the delivery of the reply,
+// if they are bytes on a connection, as programs send them, or nil. Such messages do not name the request that they answer,
+// so the reply gets its number here.
 func (t *telling) exchange(op *checker.Operation) (request, reply *sim.Event) {
-	end, _ := t.run.Event(op.ReturnEvent)
-	last, ok := t.run.Event(end.Cause)
+	last, ok := t.run.Event(op.ReturnEvent)
+	for ok && last.Kind != sim.KindDeliver && last.Node == op.Client && last.Cause > op.CallEvent { // a client program computes first
+		last, ok = t.run.Event(last.Cause)
+	}
 	if _, raw := last.Body.([]byte); !ok || !raw || !arrives(&last, op.Client) {
 		return nil, nil
 	}
-	request = t.find(last.Number, op.CallEvent, func(e *sim.Event) bool {
+	request = t.find(op.CallEvent, last.Number, func(e *sim.Event) bool {
 		_, raw := e.Body.([]byte)
 		return raw && e.Kind == sim.KindSend && e.Node == op.Client && e.Peer == last.Peer
 	})
@@ -480,17 +487,23 @@ func (t *telling) crashed(node string, from, to uint64, weight int) (crash *sim.
 
 var lost = regexp.MustCompile(`(\d+) of \d+ (unsynced writes|metadata operations)`)
 
-// losses says what a disk lost in a crash, from the text of that event.
+// losses says what disks lost in a crash, from the texts of these events.
 func losses(text string) string {
-	var parts []string
+	var nouns, parts []string
+	sums := map[string]int{}
 	for _, m := range lost.FindAllStringSubmatch(text, -1) {
 		noun := "unsynced write"
 		if m[2] != noun+"s" {
 			noun = "unsynced file operation"
 		}
 		if n, _ := strconv.Atoi(m[1]); n > 0 {
-			parts = append(parts, record.Count(n, noun))
+			if sums[noun] += n; !slices.Contains(nouns, noun) {
+				nouns = append(nouns, noun)
+			}
 		}
+	}
+	for _, noun := range nouns {
+		parts = append(parts, record.Count(sums[noun], noun))
 	}
 	if len(parts) == 0 {
 		return ""
