@@ -91,17 +91,22 @@ func (r *reader) checkFormat(file *yaml.Node) error {
 	return r.joined()
 }
 
-// describer returns the system whose fields the file has, or nil. The fields identity and format do not count,
-// because any saved file has them.
-func (r *reader) describer(file *yaml.Node) *System {
+// describer returns the system of whose fields the file has the most, or nil: applications and programs both have users. The
+// fields identity and format do not count, because any saved file has them.
+func (r *reader) describer(file *yaml.Node) (best *System) {
 	_, all := r.find("")
+	most := 0
 	for _, name := range all {
 		system, _ := r.find(name)
+		count := 0
 		for i := 0; file.Kind == yaml.MappingNode && i < len(file.Content); i += 2 {
 			if key := file.Content[i].Value; key != "identity" && key != "format" && slices.Contains(system.Fields, key) {
-				return system
+				count++
 			}
 		}
+		if count > most {
+			best, most = system, count
+		}
 	}
-	return nil
+	return best
 }

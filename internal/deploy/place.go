@@ -116,6 +116,11 @@ func (r *Running) FrontServers() []string {
 	return slices.DeleteFunc(r.names(), func(name string) bool { return !r.IsFront(r.kindOf(name)) })
 }
 
+// ServersOf returns the servers of the kind with a name.
+func (r *Running) ServersOf(kind string) []string {
+	return slices.DeleteFunc(r.names(), func(name string) bool { return r.kindOf(name).Name != kind })
+}
+
 // Situation says why clients may not reach a server.
 func (r *Running) Situation(name string) string {
 	if p := r.servers[name].process; p != (wasm.Process{}) {

@@ -95,7 +95,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"nodes/raft", "go.etcd.io/raft/v3 google.golang.org/protobuf", "it runs etcd's Raft library, whose messages are protobuf"},
 	{"internal/importer", "go.yaml.in/yaml/v3", "Kubernetes, Compose and Envoy use YAML"},
 	{"nodes/app", "go.yaml.in/yaml/v3", "an application stands in a scenario file, and its errors have a line and a column"},
-	{"nodes/program", "go.yaml.in/yaml/v3", "scenario files describe programs"},
+	{"nodes/program", "go.yaml.in/yaml/v3 github.com/tidwall/gjson", "scenario files describe programs, and name parts of their JSON answers"},
 	{"internal/wasm", "github.com/tetratelabs/wazero", "it runs users' programs as WebAssembly"},
 	{"internal/deploy", "go.yaml.in/yaml/v3", "scenario files describe programs"},
 	{"internal/installed", "golang.org/x/sys", "it starts servers and gives them turns with system calls of Linux"},

@@ -79,6 +79,10 @@ func (h *HTTP) Do(p *sim.Proc, method, url, body string, timeout time.Duration) 
 	if err != nil {
 		return 0, "", fmt.Errorf("%w: %w", ErrNotSent, err)
 	}
+	return h.exchange(p, request, timeout)
+}
+
+func (h *HTTP) exchange(p *sim.Proc, request *http.Request, timeout time.Duration) (status int, answer string, err error) {
 	to := request.URL.Host
 	if request.URL.Port() == "" {
 		to += ":80"

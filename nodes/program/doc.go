@@ -27,7 +27,33 @@
 // Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
 // "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
 //
-// Without http or client, the servers run without clients.
+// A panic that net/http recovers and logs ends the run as violated, unless the file has panics: allow.
+//
+// Without http, users or client, the servers run without clients.
+//
+// # Services with JSON
+//
+// A body that is a JSON object or list is sent as application/json. Requests can have headers, and name a part of the answer:
+//
+//	http:
+//	  headers: {Authorization: Bearer test}               # of all operations; each can have its own
+//	  read: {request: "GET :8080/count/{key}", value: sums.0.total}
+//
+// The field users replaces http with sequences of requests, and stubs stands in for outside APIs. Chapter 11 explains them.
+//
+//	users:
+//	  buy:
+//	    - 'POST :8080/orders {"n": {unique}}'             # also {key} and {user}; api:8080 names one of the programs
+//	    - {headers: {Token: x}, tries: 3, sleep: 10ms}    # an item without a request belongs to the one before it
+//	    - save: {order: order.id}
+//	    - {request: "GET :8080/orders/{order}", expect: 200, has: {state: paid}}
+//	stubs:
+//	  POST bank.example/charges:
+//	    answer: ['201 {"id": {unique}}', 503]             # one of them at random
+//	    delay: uniform 10ms 400ms
+//	    idempotency-key: Idempotency-Key                  # a call with a known value gets the first answer again
+//	    at-most: 1                                        # successful calls for each path,
+//	    per: order                                        # and for each value of this field in the request
 //
 // # Real servers
 //

@@ -2,7 +2,6 @@ package program
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,7 +21,7 @@ type parser struct {
 
 func (r *parser) fail(n *yaml.Node, format string, args ...any) { r.Fail(n, format, args...) }
 
-var fieldNames = slices.Concat(deploy.FieldNames, []string{"ready", "http", "client", "maelstrom", "prints"})
+var fieldNames = slices.Concat(deploy.FieldNames, []string{"ready", "http", "users", "client", "maelstrom", "stubs", "prints", "panics"})
 
 // read reads all fields, and builds the programs if they are correct.
 func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
@@ -39,6 +38,12 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 			r.ready = r.request(n, r.text(n, "ready", "a request such as GET :8080/health"))
 		case "http":
 			r.readHTTP(n, s)
+		case "users":
+			r.readUsers(n, s)
+		case "stubs":
+			r.readStubs(n, s)
+		case "panics":
+			r.readPanics(n)
 		case "client":
 			r.readDriver(n, s)
 		case "prints":
@@ -58,7 +63,7 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 func (r *parser) checkClients(fields map[string]*yaml.Node, s *scenarios.System) {
 	switch {
 	case fields["client"] != nil:
-		for _, name := range []string{"http", "ready", "maelstrom"} {
+		for _, name := range []string{"http", "users", "ready", "maelstrom"} {
 			if fields[name] != nil {
 				r.fail(fields[name], "a program has the field %q or the field client, not both", name)
 			}
@@ -67,13 +72,15 @@ func (r *parser) checkClients(fields map[string]*yaml.Node, s *scenarios.System)
 		if s.Worlds.Nodes != nil {
 			r.fail(fields["replicas"], "replicas: expected one number, because the workloads of Maelstrom depend on it")
 		}
-		for _, name := range []string{"http", "ready", "programs"} {
+		for _, name := range []string{"http", "users", "stubs", "ready", "programs"} {
 			if fields[name] != nil {
 				r.fail(fields[name], "a program has the field %q or the field maelstrom, not both", name)
 			}
 		}
-	case fields["http"] == nil && fields["ready"] != nil:
-		r.fail(fields["ready"], "ready: only the clients of the field http wait for this request")
+	case fields["http"] != nil && fields["users"] != nil:
+		r.fail(fields["users"], `a program has the field "http" or the field users, not both`)
+	case fields["http"] == nil && fields["users"] == nil && fields["ready"] != nil:
+		r.fail(fields["ready"], "ready: only the clients of the fields http and users wait for this request")
 	}
 }
 
@@ -139,7 +146,7 @@ func (r *parser) readHTTP(n *yaml.Node, s *scenarios.System) {
 		r.fail(n, "http: expected a mapping, such as {read: GET :8080/kv/{key}}")
 		return
 	}
-	known := []string{refused}
+	known, headers := []string{refused, "headers"}, []pair(nil)
 	for _, w := range operations {
 		known = append(known, w.names...)
 	}
@@ -152,9 +159,14 @@ func (r *parser) readHTTP(n *yaml.Node, s *scenarios.System) {
 			if value.Decode(&r.refused) != nil {
 				r.fail(value, "http: expected a list of statuses, such as [409, 503]")
 			}
+		case key.Value == "headers":
+			headers = r.headers(value)
 		default:
-			r.http[key.Value] = r.request(value, value.Value)
+			r.http[key.Value] = r.readOperation(value)
 		}
+	}
+	for _, name := range r.operations() {
+		r.http[name].headers = slices.Concat(headers, r.http[name].headers)
 	}
 	var choices []string
 	for _, w := range operations {
@@ -168,19 +180,22 @@ func (r *parser) readHTTP(n *yaml.Node, s *scenarios.System) {
 	}
 }
 
-var requestForm = regexp.MustCompile(`^([A-Z]+) (:\d+/\S*)(?: (.*))?$`)
-
-func (r *parser) request(n *yaml.Node, text string) *request {
-	m := requestForm.FindStringSubmatch(text)
-	if m == nil {
-		r.fail(n, "%q is not a request: expected a method, a port with a path, and perhaps a body, such as PUT :8080/kv/{key} {value}", text)
+// readOperation reads the request for an operation: a line, or a mapping with more.
+func (r *parser) readOperation(n *yaml.Node) *request {
+	if n.Kind != yaml.MappingNode {
+		return r.request(n, n.Value)
+	}
+	fields := r.Fields(n, "an operation", "request", "headers", "value")
+	if fields["request"] == nil {
+		r.fail(n, `field "request" is missing, such as GET :8080/kv/{key}`)
 		return &request{}
 	}
-	return &request{m[1], m[2], m[3]}
-}
-
-// port returns the port of a request, such as :8080.
-func (r *request) port() string {
-	port, _, _ := strings.Cut(r.target, "/")
-	return port
+	request := r.request(fields["request"], fields["request"].Value)
+	if headers := fields["headers"]; headers != nil {
+		request.headers = r.headers(headers)
+	}
+	if path := fields["value"]; path != nil {
+		request.value = r.text(path, "value", "a JSON path, such as order.total")
+	}
+	return request
 }

@@ -39,7 +39,7 @@ func races(t *testing.T) *scenarios.Scenario {
 	return s
 }
 
-func runRaces(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Report {
+func reportOf(t *testing.T, s *scenarios.Scenario, o scenarios.Options) *scenarios.Report {
 	t.Helper()
 	r, err := scenarios.NewRun(s, o)
 	if err != nil {
@@ -54,7 +54,7 @@ func firstRace(t *testing.T, mode string) (scenarios.Options, *scenarios.Report)
 	t.Helper()
 	for seed := range uint64(10) {
 		o := scenarios.Options{Seed: seed, Knobs: scenarios.Values{"MODE": mode}}
-		if r := runRaces(t, races(t), o); r.Failed("linearizable") {
+		if r := reportOf(t, races(t), o); r.Failed("linearizable") {
 			return o, r
 		}
 	}
@@ -81,7 +81,7 @@ func TestStallsFindRaces(t *testing.T) {
 		}
 		mustContain(t, fmt.Sprint(told.Sentences), "A goroutine of n1 stalls for ", " at "+lineOfRace(t, mode))
 		o.Knobs["stalls"] = "0s"
-		if r := runRaces(t, races(t), o); r.Outcome() != sim.OK || len(r.Stalled()) > 0 {
+		if r := reportOf(t, races(t), o); r.Outcome() != sim.OK || len(r.Stalled()) > 0 {
 			t.Errorf("%s without stalls: %s, %d stalls", mode, r.Status, len(r.Stalled()))
 		}
 	}
@@ -92,7 +92,7 @@ func TestStallsRaiseNoAlarm(t *testing.T) {
 	s := *races(t)
 	s.Workload.Timeout = 250 * time.Millisecond
 	for seed := range uint64(effort.Of(5, 50)) {
-		r := runRaces(t, &s, scenarios.Options{Seed: seed, Knobs: scenarios.Values{"MODE": "correct"}})
+		r := reportOf(t, &s, scenarios.Options{Seed: seed, Knobs: scenarios.Values{"MODE": "correct"}})
 		if r.Outcome() != sim.OK || len(r.Stalled()) == 0 || len(r.Outages) > 0 {
 			t.Errorf("seed %d: %s %s, %d stalls, outages %v", seed, r.Status, r.Reason, len(r.Stalled()), r.Outages)
 		}
@@ -159,7 +159,7 @@ func TestBusyGoroutineStopsNoTimer(t *testing.T) {
 func TestBusyGoroutineStopsNoNetwork(t *testing.T) {
 	s := *races(t)
 	s.Run, s.Settle, s.Workload.Clients, s.Workload.Every = 90*time.Millisecond, 0, 1, time.Millisecond
-	ops := runRaces(t, &s, scenarios.Options{Knobs: scenarios.Values{"MODE": "busy", "stalls": "0s"}}).History().Ops
+	ops := reportOf(t, &s, scenarios.Options{Knobs: scenarios.Values{"MODE": "busy", "stalls": "0s"}}).History().Ops
 	if len(ops) < 2 || time.Duration(ops[1].Return-ops[1].Call) > 50*time.Millisecond {
 		t.Errorf("the second operation waits for the busy goroutine: %v", ops)
 	}

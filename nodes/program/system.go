@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -59,19 +60,21 @@ type deployment struct {
 	ready   *request
 	http    map[string]*request // by operation
 	refused []int               // statuses that mean: certainly not done
+	users   []journey           // instead of http and refused
+	routes  []*route            // of the stubs
 	prints  []printed
+
+	allowsPanics bool // of handlers
 
 	driver    *driver             // instead of ready, http and refused; or nil
 	maelstrom *maelstrom.Workload // instead of ready, http and refused; or nil
 }
 
-// request is an HTTP request as the scenario file describes it.
-type request struct{ method, target, body string }
-
 // state is what the clients of a run share.
 type state struct {
 	*deploy.Running
 	ready   bool
+	stubs   *stubState
 	clients map[string]*client // that run a program
 }
 
@@ -88,6 +91,8 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
 	case r.driver != nil:
+	case r.users != nil:
+		d.Workload.Kind = s.Kinds[0].Name
 	case len(s.Workloads) > 0:
 		s.Connect = r.connect
 	default:
@@ -103,11 +108,15 @@ func (d *deployment) place(c *scenarios.Cluster) {
 	for _, p := range d.prints {
 		p.watch(c.World())
 	}
+	if !d.allowsPanics {
+		watchPanics(c.World())
+	}
 	var network *maelstrom.Network
 	if d.maelstrom != nil {
 		network = d.maelstrom.Start(c)
 	}
 	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = network })
+	all.stubs = d.placeStubs(c)
 }
 
 const notFound = 404
@@ -115,25 +124,45 @@ const notFound = 404
 // session is a client that sends each operation to one server. It turns to the next one after a failure.
 type session struct {
 	*deployment
-	HTTP
-	servers []string
+	client  HTTP
+	running *deploy.Running
 	at      int
 	asked   string
 }
 
 func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
-	d.awaitReady(c, p)
-	s := &session{deployment: d, servers: c.State().(*state).FrontServers()}
-	for i := range c.World().Nodes() { // clients begin with different servers
-		if c.World().Nodes()[i] == p.Node() {
-			s.at = i % len(s.servers)
-		}
+	var requests []*request
+	for _, name := range d.operations() {
+		requests = append(requests, d.http[name])
 	}
-	return s
+	d.awaitReady(c, p, requests)
+	// Clients begin with different servers.
+	return &session{deployment: d, running: c.State().(*state).Running, at: slices.Index(c.World().Nodes(), p.Node())}
 }
 
-// awaitReady waits until all servers were ready once.
-func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc) {
+// destination is a server that must be ready, and a request to it.
+type destination struct {
+	server string
+	*request
+}
+
+// destinations returns each server that gets one of some requests, with the first of these. The field ready replaces them.
+func (d *deployment) destinations(running *deploy.Running, requests []*request) (list []destination) {
+	if d.ready != nil {
+		requests = []*request{d.ready}
+	}
+	for _, r := range requests {
+		for _, server := range r.servers(running) {
+			if !slices.ContainsFunc(list, func(x destination) bool { return x.server == server }) {
+				list = append(list, destination{server, r})
+			}
+		}
+	}
+	return list
+}
+
+// awaitReady waits until all servers that get the requests were ready once.
+func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc, requests []*request) {
 	const (
 		every    = 50 * time.Millisecond
 		patience = 30 * time.Second
@@ -141,26 +170,27 @@ func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc) {
 	all := c.State().(*state)
 	var client HTTP
 	why := ""
-	isReady := func(server string) bool {
+	isReady := func(x destination) bool {
 		if d.ready == nil {
-			stream, err := Dial(p, server+d.http[d.operations()[0]].port(), time.Second)
+			stream, err := Dial(p, x.server+x.port(), time.Second)
 			if err == nil {
 				stream.Close()
 			}
 			why = fmt.Sprint(err)
 			return err == nil
 		}
-		status, body, err := client.Do(p, d.ready.method, "http://"+server+d.ready.target, d.ready.body, time.Second)
+		status, body, err := x.send(p, &client, x.server, nil, time.Second)
 		why = fmt.Sprintf("%d %s", status, strings.TrimSpace(body))
 		if err != nil {
 			why = err.Error()
 		}
 		return err == nil && status/100 == 2
 	}
+	destinations := d.destinations(all.Running, requests)
 	for start := p.Elapsed(); !all.ready; p.Sleep(every) {
-		i := slices.IndexFunc(all.FrontServers(), func(server string) bool { return !isReady(server) })
+		i := slices.IndexFunc(destinations, func(x destination) bool { return !isReady(x) })
 		if all.ready = all.ready || i < 0; !all.ready && p.Elapsed()-start > patience {
-			server := all.FrontServers()[i]
+			server := destinations[i].server
 			p.Fail("program", "%s is not ready after %v: %s. %s", server, patience, why, all.Situation(server))
 		}
 	}
@@ -182,34 +212,64 @@ func (s *session) Server() string { return s.asked }
 // Do implements workload.Session.
 func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	r := s.http[op.Name]
-	s.asked = s.servers[s.at]
-	fill := strings.NewReplacer("{key}", op.Key, "{value}", op.Input.String()).Replace
-	status, body, err := s.HTTP.Do(p, r.method, "http://"+s.asked+fill(r.target), fill(r.body), timeout)
+	servers := r.servers(s.running)
+	s.asked = servers[s.at%len(servers)]
+	status, body, err := r.send(p, &s.client, s.asked, map[string]string{"key": op.Key, "value": op.Input.String()}, timeout)
 	reads := op.Name == "read" || op.Name == "get"
 	switch {
 	case err == nil && status/100 == 2:
-		return answer(op.Name, body), checker.OutcomeOK
+		return s.answer(p, op.Name, body), checker.OutcomeOK
 	case err == nil && status == notFound && (reads || op.Name == "dequeue"):
 		return checker.Nil, checker.OutcomeOK
 	}
 	if p.SetErr(err); err == nil {
 		p.SetErr(fmt.Errorf("HTTP status %d", status))
 	}
-	s.at = (s.at + 1) % len(s.servers)
+	s.at++
 	if reads || errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status) {
 		return checker.Nil, checker.OutcomeFailed
 	}
 	return checker.Nil, checker.OutcomeUnknown
 }
 
-// answer returns the output of an operation that succeeded. The other operations have none.
-func answer(operation, body string) checker.Value {
+// answer returns the output of an operation that succeeded. The other operations have none. An answer that it cannot read
+// ends the run, because a misread value would look like a bug of the server, or hide one.
+func (s *session) answer(p *sim.Proc, operation, body string) checker.Value {
 	body = strings.TrimSpace(body)
 	if body == "" || !slices.Contains([]string{"read", "add-and-get", "dequeue"}, operation) {
 		return checker.Nil
+	}
+	r := s.http[operation]
+	if r.value != "" {
+		part, found := lookUp(body, r.value)
+		if !found {
+			p.World().GiveUp("%s answered %s with %q, which has no JSON value at %s", s.asked, operation, clip(body), r.value)
+		}
+		return valueAt(part)
+	}
+	if whole := gjson.Parse(body); whole.IsObject() && gjson.Valid(body) {
+		path := "FIELD"
+		whole.ForEach(func(key, _ gjson.Result) bool { path = key.Str; return false })
+		p.World().GiveUp(`%s answered %s with the object %s: name the field with the value, as in %s: {request: "%s %s", value: %s}`,
+			s.asked, operation, clip(strings.Join(strings.Fields(body), " ")), operation, r.method, r.kind+r.target, path)
 	}
 	if v, err := checker.ParseValue(body); err == nil {
 		return v
 	}
 	return checker.String(body)
+}
+
+// valueAt converts a part of a JSON answer.
+func valueAt(part gjson.Result) checker.Value {
+	switch {
+	case part.IsArray():
+		var list []checker.Value
+		for _, item := range part.Array() {
+			list = append(list, valueAt(item))
+		}
+		return checker.List(list...)
+	case part.Type == gjson.Null:
+		return checker.Nil
+	}
+	return valueOf(textOf(part))
 }
