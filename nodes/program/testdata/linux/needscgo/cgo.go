@@ -1,0 +1,5 @@
+//go:build cgo || native
+
+package needscgo
+
+const withCgo = "cgo"
