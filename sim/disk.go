@@ -122,6 +122,7 @@ type Disk struct {
 	lastChange uint64         // number of the last change to files or names
 	epoch      uint32         // number of crashes and wipes; files opened in an earlier epoch are stale
 
+	cacheEpoch       uint32        // the first epoch after the last power loss or wipe
 	committed        uint64        // number of the last change that the journal has made durable
 	uncommittedSince time.Duration // time of the first change after it; only for Ext4
 
@@ -227,6 +228,7 @@ func (d *Disk) Wipe() {
 	clear(d.files)
 	d.journal, d.used = nil, 0
 	d.epoch++
+	d.cacheEpoch = d.epoch
 }
 
 // emitNote emits an event for a change that no process asked for, such as a fault.

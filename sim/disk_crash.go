@@ -20,6 +20,7 @@ type crashLoss struct {
 // does not change the result for this one.
 func (d *Disk) crash() {
 	d.closeFiles()
+	d.cacheEpoch = d.epoch
 	if d.config.Ext4 {
 		for _, name := range d.Files() {
 			d.catchUp(d.files[name])

@@ -201,6 +201,18 @@ func (f *File) WritePart(p *Proc, b []byte, off int64) (int, error) {
 	return f.write(p, "write", b, off)
 }
 
+// WriteMapped changes the cache as a write to mapped memory does: it takes no time, and does not make the file longer.
+// It also works after the program was killed. It reports false if the disk has no room, or has crashed or was wiped.
+func (f *File) WriteMapped(b []byte, off int64) bool {
+	checkOffset("WriteMapped", f.name, off)
+	d, n := f.disk, min(int64(len(b)), max(f.inode.data.size-off, 0))
+	if f.epoch < d.cacheEpoch || d.room(f.inode, off, n) < n {
+		return false
+	}
+	d.write(f.inode, b[:n], off)
+	return true
+}
+
 // Append writes b at the current end of the file. The data is durable after the next Sync.
 // If it fails, a first part of b may have been written.
 func (f *File) Append(p *Proc, b []byte) error {

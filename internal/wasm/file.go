@@ -181,6 +181,7 @@ func (f *diskFile) write(g *guest, b []byte) (int, errno) {
 	}
 	g.checkLength(max(f.at, f.at+int64(len(b))))
 	n, err := f.f.WritePart(g.p, b, f.at)
+	g.checkWindows(f.f)
 	g.updateMapped(f.f, b[:n], f.at)
 	f.f.Attributes().Modified = g.now()
 	e := numberOf(err)
@@ -206,6 +207,7 @@ func (g *guest) truncate(opened file, size int64) errno {
 	must(g.writeMapped(f.f))
 	before := f.f.Size()
 	must(numberOf(f.f.Truncate(g.p, size)))
+	g.checkWindows(f.f)
 	g.resizeMapped(f.f, before)
 	f.f.Attributes().Modified = g.now()
 	return 0

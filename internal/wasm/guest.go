@@ -265,16 +265,7 @@ func (s *signals) read(_ *guest, b []byte) (int, errno) {
 
 // System calls about the process itself.
 
-// procExit first gives files what the program has written to their mappings.
-func (g *guest) procExit(a []uint64) errno {
-	for len(g.mappings) > 0 {
-		if m := g.mappings[0]; m.f != nil {
-			g.writeMapped(m.f)
-		}
-		g.mappings = g.mappings[1:]
-	}
-	panic(sys.NewExitError(uint32(a[0])))
-}
+func (g *guest) procExit(a []uint64) errno { panic(sys.NewExitError(uint32(a[0]))) }
 
 func (g *guest) args() []string { return append([]string{g.p.Node().Name()}, g.options.Args...) }
 
@@ -391,6 +382,9 @@ func (g *guest) pollOneoff(a []uint64) errno {
 
 // wait blocks until find succeeds. It returns false after the time of the timer.
 func (g *guest) wait(timer *subscription, find func() bool) bool {
+	if len(g.mappings) > 0 && g.clock >= g.mappedAt+mappedDelay {
+		g.releaseMapped()
+	}
 	if timer == nil {
 		g.pay()
 		for !find() {

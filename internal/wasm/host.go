@@ -144,6 +144,7 @@ func (g *guest) run(prog *Program) (status uint32) {
 	defer module.Close(ctx)
 	g.memory, g.countdown = module.Memory(), module.ExportedGlobal(countdownName).(api.MutableGlobal)
 	_, err = module.ExportedFunction("_start").Call(ctx)
+	g.releaseMapped()
 	if g.panicked != nil {
 		panic(g.panicked)
 	}

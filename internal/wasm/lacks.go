@@ -38,6 +38,5 @@ func (g *guest) stoppedBy() string {
 func (g *guest) giveUp(what string) {
 	g.p.World().Unsimulated(what)
 	g.p.World().GiveUp("%s needs %s, which is not simulated", g.p.Node().Name(), what)
-	g.mappings = nil
 	g.procExit([]uint64{2})
 }

@@ -33,7 +33,8 @@ type linuxState struct {
 	sockets  []*socket     // that are bound, oldest first
 	locks    []lock
 	mappings []*mapping
-	spare    []region // memory that the program has given for mappings
+	spare    []region      // memory that the program has given for mappings
+	mappedAt time.Duration // when files last got all changes of mapped memory
 	limits   map[uint64][2]uint64
 	lacked   lacked
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -15,6 +16,9 @@ const (
 	fileWindow  = 64 << 20 // in addition to the length of the file
 	emptyWindow = 32 << 20 // for addresses without a file and without access
 )
+
+// mappedDelay is how long a change of mapped memory can take to reach its file, if the program does not ask for it.
+const mappedDelay = time.Second
 
 // Arguments of mmap.
 const (
@@ -34,7 +38,7 @@ func (r region) has(address uint64) bool { return r.address <= address && addres
 func wholePages(n uint64) uint64 { return (n + pageSize - 1) &^ (pageSize - 1) }
 
 // A mapping is memory from mmap. On a real machine, a file and its mappings are the same pages. Here, the machine copies
-// changes: those of the file at once, and those of the memory before the program reads, syncs or unmaps the file.
+// changes: those of the file at once, and those of the memory before the program reads, syncs or unmaps the file, or ends.
 type mapping struct {
 	region
 	asked  uint64    // more than the size if it is a window
@@ -326,7 +330,6 @@ func (g *guest) writeMapped(f *sim.File) errno {
 			e := numberOf(f.WriteAt(g.p, b[at:end], m.offset+int64(at)))
 			if e == eNoSpace {
 				g.stderr.write(g, []byte("fatal error: fault\n[signal SIGBUS: bus error]\n")) // as Go's runtime does
-				g.mappings = nil
 				g.procExit([]uint64{2})
 			}
 			if e != 0 {
@@ -338,13 +341,26 @@ func (g *guest) writeMapped(f *sim.File) errno {
 	return 0
 }
 
+// releaseMapped passes the changes of all mappings to the cache of the disk, without a fault and without time. That cache
+// outlives a killed program, and writes them back. If the disk is full, [guest.writeMapped] fails later.
+func (g *guest) releaseMapped() {
+	g.mappedAt = g.clock
+	for _, m := range g.mappings {
+		for at := uint64(0); at < uint64(len(m.shared)); at += pageSize {
+			page, offset := g.at(m.address+at, pageSize), m.offset+int64(at)
+			if !bytes.Equal(page, m.shared[at:at+pageSize]) && m.f.WriteMapped(page, offset) {
+				g.updateMapped(m.f, page, offset)
+			}
+		}
+	}
+}
+
 // updateMapped copies a part of a file to all places in memory that show it.
 func (g *guest) updateMapped(f *sim.File, b []byte, at int64) {
 	for _, m := range g.mappings {
 		if !m.shows(f) {
 			continue
 		}
-		g.checkWindow(m)
 		from, to := max(at, m.offset), min(at+int64(len(b)), m.offset+int64(m.size))
 		if from >= to {
 			continue
@@ -363,7 +379,6 @@ func (g *guest) resizeMapped(f *sim.File, before int64) {
 		if !m.shows(f) {
 			continue
 		}
-		g.checkWindow(m)
 		if from, to := m.inFile(), min(m.size, uint64(max(before-m.offset, 0))); from < to {
 			g.clearPages(region{m.address + from, to - from})
 			if m.shared != nil {
@@ -373,8 +388,11 @@ func (g *guest) resizeMapped(f *sim.File, before int64) {
 	}
 }
 
-func (g *guest) checkWindow(m *mapping) {
-	if m.asked > m.size && m.f.Size()-m.offset > int64(m.size) {
-		g.giveUp(fmt.Sprintf("a file that grows by more than %d MiB within one mapping", fileWindow>>20))
+// checkWindows ends the run if a file has outgrown a mapping.
+func (g *guest) checkWindows(f *sim.File) {
+	for _, m := range g.mappings {
+		if m.asked > m.size && m.shows(f) && f.Size()-m.offset > int64(m.size) {
+			g.giveUp(fmt.Sprintf("a file that grows by more than %d MiB within one mapping", fileWindow>>20))
+		}
 	}
 }

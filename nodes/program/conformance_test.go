@@ -109,6 +109,17 @@ func TestStreamOfBytes(t *testing.T) {
 		"server: split and joined: true 27000\n", "client: unread: <nil> connection reset by peer broken pipe\n")
 }
 
+// What a program writes to mapped memory survives a kill at once, and a power loss after the writeback.
+func TestMappedMemorySurvives(t *testing.T) {
+	mustContain(t, runCases(t, func(w *sim.World) {
+		n := w.Lookup("server")
+		w.At(100*time.Millisecond, "kill", func() { n.Kill(); n.Restart() })
+		for i := range time.Duration(8) {
+			w.At((i+1)*40*time.Second, "power loss", n.Restart)
+		}
+	}, "count-starts"), "server: start: 10\n")
+}
+
 func TestNotSimulated(t *testing.T) {
 	const inotify = "the system call inotify_init1"
 	for _, c := range []struct {

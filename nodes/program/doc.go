@@ -153,6 +153,5 @@
 //
 //   - Go packages are compiled from the files that they have for Linux, without cgo and assembly.
 //   - A system call that is not simulated fails, and the report names it. If that stops the program, the run ends as unknown.
-//   - A crash or a kill loses what the program has changed in mapped memory since its last msync.
 //   - A server sees the address of a client, but not its port.
 package program

@@ -62,6 +62,17 @@ var cases = map[string]func(){
 		show("unread", send(c, "x"), failure(c.Read(make([]byte, 1))), send(c, "x"))
 	},
 
+	"count-starts": func() {
+		f := open("count", os.O_CREATE|os.O_RDWR)
+		check(f.Truncate(1))
+		check(f.Sync())
+		b := must(syscall.Mmap(fd(f), 0, 1, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED))
+		b[0]++
+		show("start", b[0])
+		for range time.Tick(time.Second) {
+		}
+	},
+
 	"needs-clone": func() { log.Fatal(exec.Command("/dev/null").Run()) },
 	"needs-later": func() {
 		_, err := syscall.InotifyInit1(0)
