@@ -214,9 +214,9 @@ func (g *guest) sysFcntl(a arguments) (uint64, errno) {
 }
 
 func (g *guest) sysIoctl(a arguments) errno {
-	const firstOfTerminals, lastOfTerminals = 0x5401, 0x5416
+	const firstOfTerminals, lastOfTerminals, ofF2FS = 0x5401, 0x5416, 0xf5
 	g.file(a[0])
-	if a[1] >= firstOfTerminals && a[1] <= lastOfTerminals {
+	if a[1] >= firstOfTerminals && a[1] <= lastOfTerminals || byte(a[1]>>8) == ofF2FS { // ext4 refuses them too
 		return eNotTTY
 	}
 	return g.lack(fmt.Sprintf("the request %#x of ioctl", a[1]), eNotTTY)
