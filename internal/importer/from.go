@@ -1,8 +1,8 @@
 // Package importer drafts an application from files that people already have: manifests of Kubernetes and Istio, Compose
-// files, and configurations of nginx and Envoy.
+// files, configurations of nginx and Envoy, and traces.
 //
-// Such files say which services there are, but rarely who calls whom, and never how long the work takes. The
-// package guesses these, and marks each guess with a comment.
+// Configurations say which services there are, but rarely who calls whom, and never how long the work takes. Without
+// traces, the package guesses these, and marks each guess with a comment.
 package importer
 
 import (
@@ -26,11 +26,21 @@ import (
 	"github.com/orrery-sim/orrery/internal/format"
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/traces"
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 // Files returns a scenario file for the application that some files describe. A path can be a folder. The
 // result is nil if no file is of a known kind.
-func Files(paths ...string) ([]byte, error) {
+func Files(paths ...string) ([]byte, error) { return filesFor(nil, paths) }
+
+// For returns [Files] for the system that runs the drafts. A draft from traces then shows the latencies of its model
+// beside the recorded ones.
+func For(system *scenarios.System) func(paths ...string) ([]byte, error) {
+	return func(paths ...string) ([]byte, error) { return filesFor(system, paths) }
+}
+
+func filesFor(system *scenarios.System, paths []string) ([]byte, error) {
 	d := &draft{services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{}, subsets: map[string]map[string]string{}, others: map[string]*other{}}
 	for _, path := range paths {
 		list := []string{path}
@@ -40,7 +50,7 @@ func Files(paths ...string) ([]byte, error) {
 			if err != nil {
 				return nil, err
 			}
-			for _, ending := range []string{".yaml", ".yml", ".json", ".conf"} {
+			for _, ending := range []string{".yaml", ".yml", ".json", ".jsonl", ".gz", ".conf"} {
 				for _, e := range entries {
 					if textfile.Ext(e.Name()) == ending {
 						list = append(list, filepath.Join(path, e.Name()))
@@ -49,9 +59,11 @@ func Files(paths ...string) ([]byte, error) {
 			}
 		}
 		for _, name := range list {
-			text, err := textfile.Read(name)
-			if err == nil {
-				err = d.read(name, text)
+			isTraces, err := d.spans.ReadFile(name)
+			if isTraces {
+				d.sources = append(d.sources, printable(filepath.Base(name)))
+			} else if err == nil {
+				err = d.readFile(name)
 			}
 			if err != nil && name == path {
 				return nil, err
@@ -63,13 +75,16 @@ func Files(paths ...string) ([]byte, error) {
 	for _, f := range d.later {
 		f()
 	}
-	if len(d.units) == 0 && len(d.left) > 0 {
+	name := strings.TrimSuffix(filepath.Base(paths[0]), ".gz")
+	d.title = strings.Trim(notInName.ReplaceAllString(strings.ToLower(strings.TrimSuffix(name, filepath.Ext(name))), "-"), "-")
+	switch {
+	case !d.spans.Empty():
+		return d.writeTraced(system)
+	case len(d.units) == 0 && len(d.left) > 0:
 		return nil, fmt.Errorf("no service is left: %s", strings.Join(d.left, "\n  "))
-	} else if len(d.units) == 0 {
+	case len(d.units) == 0:
 		return nil, nil
 	}
-	name := filepath.Base(paths[0])
-	d.title = strings.Trim(notInName.ReplaceAllString(strings.ToLower(strings.TrimSuffix(name, filepath.Ext(name))), "-"), "-")
 	return d.write(), nil
 }
 
@@ -80,6 +95,7 @@ type draft struct {
 	title, file string
 	sources     []string
 	units       []*unit
+	spans       traces.Reader
 	services    map[string]*way   // of Kubernetes, by their names
 	routes      map[string]*way   // of a mesh, by the names that its services call
 	later       []func()          // what needs all units
@@ -237,6 +253,14 @@ func (d *draft) add(u *unit) *unit {
 	return u
 }
 
+func (d *draft) readFile(path string) error {
+	text, err := textfile.Read(path)
+	if err != nil {
+		return err
+	}
+	return d.read(path, text)
+}
+
 // read adds what a file describes, if it is of a known kind.
 func (d *draft) read(path string, text []byte) error {
 	d.file = printable(filepath.Base(path))
@@ -255,7 +279,7 @@ func (d *draft) read(path string, text []byte) error {
 	return textfile.Explain(err, path, text)
 }
 
-var telemetry = regexp.MustCompile(`otel|collector|jaeger|prometheus|grafana|zipkin|statsd|opensearch`)
+var telemetry = regexp.MustCompile(`(^|[^a-z])otel|opentelemetry|collector|jaeger|prometheus|grafana|zipkin|statsd|opensearch`)
 
 // write returns the scenario file.
 func (d *draft) write() []byte {
@@ -297,6 +321,12 @@ func (d *draft) write() []byte {
 		fmt.Fprintf(b, "faults:\n  - at 10s for 3s: kill random 1 of %s\n", victim.name)
 	}
 	fmt.Fprint(b, "run: 40s\n")
+	d.writeLeft(b)
+	return b.Bytes()
+}
+
+// writeLeft lists what was left out.
+func (d *draft) writeLeft(b *bytes.Buffer) {
 	for _, kind := range slices.Sorted(maps.Keys(d.others)) {
 		text := d.others[kind].at + kind
 		if n := d.others[kind].count; n > 1 {
@@ -307,7 +337,6 @@ func (d *draft) write() []byte {
 	if len(d.left) > 0 {
 		fmt.Fprintf(b, "\n# Left out:\n#   %s\n", strings.Join(d.left, "\n#   "))
 	}
-	return b.Bytes()
 }
 
 // writeUsers writes who uses the services, and returns the first service that they use.
@@ -342,7 +371,7 @@ func (d *draft) writeUsers(b *bytes.Buffer) (first *unit) {
 	return first
 }
 
-func (u *unit) write(b *bytes.Buffer) {
+func (u *unit) writeSettings(b *bytes.Buffer) {
 	fmt.Fprintf(b, "  %s:\n", u.name)
 	if u.is != "" {
 		fmt.Fprintf(b, "    is: %s    # by its image\n", u.is)
@@ -353,7 +382,10 @@ func (u *unit) write(b *bytes.Buffer) {
 		}
 		fmt.Fprintln(b)
 	}
-	if u.is != "" {
+}
+
+func (u *unit) write(b *bytes.Buffer) {
+	if u.writeSettings(b); u.is != "" {
 		return
 	}
 	for _, r := range u.routes {

@@ -25,7 +25,7 @@ var files embed.FS
 var System = func() *scenarios.System {
 	s := base()
 	s.Fields, s.Describe = []string{"users", "defaults", "services", "kubernetes"}, describe
-	s.Import = importer.Files
+	s.Import = importer.For(s)
 	s.Replaces = scenarios.Catalog{formerService(), formerTiers()}
 	s.Place = func(*scenarios.Cluster) { panic("app: the scenario describes no application") }
 	return s
