@@ -112,7 +112,7 @@ func emptyTestdata(t *testing.T) (restore func()) {
 }
 
 // manySeeds are the commands that run many seeds.
-var manySeeds = map[string]bool{"alerts": true, "compare": true, "lesson": true, "museum": true, "odds": true, "prove": true, "sweep": true}
+var manySeeds = map[string]bool{"alerts": true, "compare": true, "lesson": true, "museum": true, "odds": true, "prove": true, "risks": true, "sweep": true}
 
 // omitted stands for the output of a command that did not run.
 const omitted = "\x00"

@@ -19,7 +19,7 @@ var commandGroups = []struct {
 	names []string
 }{
 	{"Look around", []string{"tui", "lesson", "museum", "list", "explain", "examples", "site"}},
-	{"Run scenarios", []string{"run", "sweep", "crashpoints", "prove", "compare", "alerts", "incidents"}},
+	{"Run scenarios", []string{"run", "sweep", "crashpoints", "prove", "compare", "risks", "alerts", "incidents"}},
 	{"Find the cause of a failure", []string{"trace", "odds", "shrink"}},
 	{"Bring your own", []string{"new", "import", "vet", "check"}},
 	{"Other", []string{"completion", "version"}},

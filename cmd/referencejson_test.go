@@ -19,6 +19,7 @@ import (
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/internal/class"
 	"github.com/orrery-sim/orrery/internal/museum"
+	"github.com/orrery-sim/orrery/internal/risks"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 	"github.com/orrery-sim/orrery/telemetry/alerts"
@@ -33,6 +34,7 @@ var printedTypes = map[string]reflect.Type{
 	"museum":  reflect.TypeFor[[]museum.Replay](),
 	"odds":    reflect.TypeFor[scenarios.Odds](),
 	"prove":   reflect.TypeFor[proof](),
+	"risks":   reflect.TypeFor[risks.Ranking](),
 	"run":     reflect.TypeFor[scenarios.Report](),
 	"shrink":  reflect.TypeFor[shrunkFile](),
 	"sweep":   reflect.TypeFor[scenarios.Summary](),
@@ -47,6 +49,7 @@ func TestReferenceHasPrintedKeys(t *testing.T) {
 		"compare echo/calm --seeds 1",
 		"odds echo/restarts --mutant unsynced --futures 2",
 		"prove echo/calm --from 7 --below 50%",
+		"risks app/calm --only dead",
 		"run echo/calm",
 		"sweep echo/calm --seeds 1",
 	} {

@@ -31,6 +31,7 @@ type settings struct {
 	until  time.Duration
 	length time.Duration // of the run, 0 for that of the scenario
 
+	calm        bool // without the faults of the scenario
 	maxWaiting  int
 	experiments time.Duration // the length of those in the file
 	noFaults    []string      // why the file adds none
@@ -42,6 +43,7 @@ func (s *settings) registerRun(c *cobra.Command) {
 	s.registerChanges(c)
 	s.registerUntil(c)
 	c.Flags().DurationVar(&s.length, "for", 0, "`TIME` run for this virtual time, such as 24h, instead of that of the scenario")
+	c.Flags().BoolVar(&s.calm, "no-faults", false, "leave out the scenario's own faults, and its objectives for fixed times")
 }
 
 func (s *settings) registerSeed(c *cobra.Command) {
@@ -65,7 +67,7 @@ func (s *settings) registerChanges(c *cobra.Command) {
 
 func (s *settings) options() (scenarios.Options, error) {
 	o := scenarios.Options{Mutant: s.mutant, Until: s.until, For: s.length, Knobs: scenarios.Values{}, Program: s.program.name}
-	o.MaxWaiting = s.maxWaiting
+	o.MaxWaiting, o.NoFaults = s.maxWaiting, s.calm
 	for _, k := range s.knobs {
 		name, value, ok := strings.Cut(k, "=")
 		if !ok {

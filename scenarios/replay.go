@@ -36,7 +36,7 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 		return nil, err
 	case saved == nil:
 		return nil, ctx.Err()
-	case !s.IsSavedFailure() || o.Until != 0 || o.For != 0 || s.showsFailure(saved):
+	case !s.IsSavedFailure() || o.Until != 0 || o.For != 0 || o.NoFaults || s.showsFailure(saved):
 		return saved, nil
 	case saved.Outcome() == sim.Crashed: // no other seed can excuse this
 		return saved, nil
@@ -129,5 +129,5 @@ func isFailure(s sim.Status) bool { return s != sim.OK && s != sim.Unknown }
 
 // changesRun reports whether the options make another run of the same seed.
 func (o *Options) changesRun() bool {
-	return len(o.Knobs)+len(o.Labels)+len(o.Faults) > 0 || o.Mutant != "" || o.Until != 0 || o.For != 0
+	return len(o.Knobs)+len(o.Labels)+len(o.Faults) > 0 || o.Mutant != "" || o.Until != 0 || o.For != 0 || o.NoFaults
 }

@@ -418,6 +418,9 @@ func (r *Run) command() string {
 	for _, label := range labelTexts(o.Labels) {
 		line += " --label " + quoted(label)
 	}
+	if o.NoFaults {
+		line += " --no-faults"
+	}
 	for _, f := range o.Faults {
 		line += " --fault " + quoted(f.String())
 	}

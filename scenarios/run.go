@@ -26,6 +26,9 @@ type Options struct {
 	Until   time.Duration   // stop at this virtual time; 0 is the end
 	For     time.Duration   // how long the run lasts instead of Scenario.Run, if not 0
 	Program string          // how people start this program, for printed commands; "" is orrery
+	// NoFaults leaves out the scenario's own faults and storm, and what depends on them: objectives for fixed times,
+	// and the expectation of a failure. The Faults of the options stay.
+	NoFaults bool
 	// Forget lets a long run forget most operations of the clients, so that it needs less memory.
 	// Systems must allow it, see [System.Forgets].
 	Forget bool
@@ -171,8 +174,11 @@ func (o *Options) place(i int) string {
 	return o.Places[i] + ": "
 }
 
-// Extend returns the scenario with the labels and the duration of the options.
+// Extend returns the scenario with the labels and the duration of the options, and without faults if they say so.
 func (o *Options) Extend(s *Scenario) *Scenario {
+	if o.NoFaults {
+		s = s.withoutFaults(len(o.Faults) > 0)
+	}
 	if len(o.Labels) == 0 && o.For == 0 {
 		return s
 	}
@@ -182,6 +188,21 @@ func (o *Options) Extend(s *Scenario) *Scenario {
 		longer.Run = s.moved + o.For
 	}
 	return &longer
+}
+
+// withoutFaults returns the scenario for [Options.NoFaults]. If other faults replace them, objectives can refer to these.
+func (s *Scenario) withoutFaults(replaced bool) *Scenario {
+	calm := *s
+	calm.Faults, calm.Storm, calm.Expect, calm.Check = nil, nil, sim.OK, ""
+	calm.Shows, calm.Lesson, calm.Published = "", nil, nil
+	calm.Objectives = slices.DeleteFunc(slices.Clone(s.Objectives), func(o Objective) bool {
+		return o.During.To != 0 || !replaced && (o.During.Name == PartFaults || o.During.Name == PartAfter)
+	})
+	calm.faultsReplaced = replaced
+	if len(calm.Objectives) == 0 {
+		calm.Checks = slices.DeleteFunc(slices.Clone(s.Checks), func(name string) bool { return name == objectives.Name })
+	}
+	return &calm
 }
 
 // place creates the world with its servers and clients. It returns errors in the labels.

@@ -59,6 +59,8 @@ type Scenario struct {
 	start *time.Duration // from which Faults, Storm and Run count; nil leaves it to [System.Ready]
 	moved time.Duration  // the start, after a run has added it to Faults and Run
 
+	faultsReplaced bool // by those of the options
+
 	fixed []string     // the aspects of the world that a dense storm does not draw
 	drawn []drawnValue // nil unless this is the world of one seed
 }
@@ -191,7 +193,7 @@ func (s *Scenario) check() []problem {
 		switch end := s.Run + s.Settle; {
 		case o.During.To > end:
 			fail(fmt.Sprintf("objectives.%d", i), "%s: the run ends at %s", o, durationText(end))
-		case (o.During.Name == PartFaults || o.During.Name == PartAfter) && len(s.Faults) == 0 && s.Storm == nil:
+		case (o.During.Name == PartFaults || o.During.Name == PartAfter) && len(s.Faults) == 0 && s.Storm == nil && !s.faultsReplaced:
 			fail(fmt.Sprintf("objectives.%d", i), "%s: the scenario has no faults", o)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // simulated are the packages whose code runs inside a world or computes the result of a run.
-const simulated = "sim/... faults/... checker/... nodes/... scenarios/... internal/wasm internal/importer"
+const simulated = "sim/... faults/... checker/... nodes/... scenarios/... internal/wasm internal/importer internal/traces"
 
 // stepped are the packages whose code runs inside a world.
 const stepped = "sim/... faults/... nodes/... scenarios/workload/... internal/wasm internal/importer"

@@ -83,6 +83,7 @@ var printJSON = []string{
 	"museum app/metastable-2022-9s --seeds 1",
 	"odds STORED/saved.yaml --futures 2",
 	"prove echo/calm --from 7 --below 50% --workers 1",
+	"risks STORED/app.yaml --only dead",
 	"run STORED/app.yaml",
 	"run STORED/first.yaml",
 	"run STORED/saved.yaml",
