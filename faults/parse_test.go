@@ -364,6 +364,7 @@ func FuzzParse(f *testing.F) {
 	for _, line := range wrong {
 		f.Add(line)
 	}
+	f.Add("at 1s: request abort * web -> stock") // its correction has a word before the target
 	f.Add("at 5s after leader every 1s times 3 until 20s: (crash n1 for 1s then after 2s pick pause a or cut a <-> b) for 9s and clog c until no leader")
 	f.Fuzz(func(t *testing.T, line string) {
 		fault, err := faults.Parse(line)
