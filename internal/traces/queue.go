@@ -76,7 +76,7 @@ func (c capacity) meanTime(first demand, rate float64, replicas int) float64 {
 		return math.Inf(1)
 	}
 	variation := first.square / (2 * first.mean * first.mean)
-	queue := erlangC(servers, offered) * mean / (float64(servers) - offered) * variation
+	queue := float64(erlangC(servers, offered) * mean / (float64(servers) - offered) * variation)
 	return mean + float64(c.busy*queue)
 }
 

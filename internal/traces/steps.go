@@ -61,9 +61,9 @@ func (l *learner) branches(q *request, c *call, verb string) (together, later []
 	switch {
 	case more < negligible:
 	case c.parallel:
-		together = append(together, l.branch(c, share*more, 1, verb))
+		together = append(together, l.branch(c, float64(share*more), 1, verb))
 	default:
-		later = []string{l.branch(c, share*more, 1, verb)}
+		later = []string{l.branch(c, float64(share*more), 1, verb)}
 	}
 	return together, later
 }
@@ -124,7 +124,7 @@ func chance(share float64) string {
 	}
 	unit := 10.
 	for share*100*unit < 100 {
-		unit *= 10
+		unit = float64(unit * 10)
 	}
 	const rounding = 1e-6
 	return strconv.FormatFloat(float64(int(float64(share*100*unit)+rounding))/unit, 'f', -1, 64) + "% "
@@ -158,7 +158,7 @@ func timeStep(times []time.Duration, c capacity) string {
 	for _, way := range []choice{{c.busy, ""}, {1 - c.busy, "wait "}} {
 		for _, part := range parts {
 			if way.share > 0 {
-				choices = append(choices, choice{way.share * part.share, way.text + part.text})
+				choices = append(choices, choice{float64(way.share * part.share), way.text + part.text})
 			}
 		}
 	}
