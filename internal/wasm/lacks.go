@@ -1,6 +1,7 @@
 package wasm
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -23,12 +24,16 @@ func (g *guest) lack(what string, e errno) errno {
 	return e
 }
 
-// stoppedBy returns what the machine lacks, if the program has failed for that reason. Many programs try a call and go on
-// without it. So the failure must follow at once, or the program must print the error.
+// stoppedBy returns what the machine lacks, if the program has failed for that reason. Many programs try a call, print a
+// warning and go on. So the failure must follow at once, or soon and with the error among the last lines or in the panic.
 func (g *guest) stoppedBy() string {
-	const atOnce = 100 * time.Millisecond
-	l := g.lacked
-	if l.last && g.monotonic()-l.at < atOnce || l.sign != "" && strings.Contains(g.lastLines(), l.sign) {
+	const atOnce, soon = 100 * time.Millisecond, 5 * time.Second
+	l, lines := g.lacked, g.last
+	if g.crashes {
+		lines = slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return !strings.HasPrefix(line, "panic: ") })
+	}
+	printed := l.sign != "" && strings.Contains(strings.Join(lines, "\n"), l.sign)
+	if since := g.monotonic() - l.at; l.last && since < atOnce || printed && since < soon {
 		return l.what
 	}
 	return ""

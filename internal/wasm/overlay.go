@@ -280,7 +280,7 @@ func (b *linuxBuild) moveModules(all []*listed, moved map[string]string) error {
 		if to, wanted := moved[m.Dir]; !wanted || to != "" {
 			continue
 		}
-		folder := "_linux/" + m.Path + "@" + m.Version
+		folder := "_linux/" + m.Path + "_" + m.Version // go work edit takes @ for the start of a version
 		moved[m.Dir] = filepath.Join(filepath.Dir(file), filepath.FromSlash(folder))
 		b.replace[filepath.Join(moved[m.Dir], "go.mod")] = m.GoMod
 		edit = append(edit, "-replace="+m.Path+"@"+m.Version+"=./"+folder)

@@ -150,3 +150,23 @@ func TestReportNamesWhatIsNotSimulated(t *testing.T) {
 		t.Errorf("%s: %s, with the notes %q", r.Status, r.Reason, r.Notes)
 	}
 }
+
+// In a workspace, go.work and not go.mod leads to the Linux files of other modules.
+func TestLinuxFilesInWorkspace(t *testing.T) {
+	if !effort.All() {
+		t.Skip("it builds another program")
+	}
+	root, err := filepath.Abs("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	c := exec.Command("go", "work", "init", root)
+	if c.Dir = dir; c.Run() != nil {
+		t.Fatal("cannot create a workspace")
+	}
+	t.Setenv("GOWORK", filepath.Join(dir, "go.work"))
+	if _, err := Build("testdata/linux", "."); err != nil {
+		t.Error(err)
+	}
+}

@@ -80,7 +80,7 @@ var cases = map[string]func(){
 		log.Fatal(err)
 	},
 	"goes-on": func() {
-		show("without", failure(syscall.InotifyInit1(0)) != nil, failure(os.Open("/proc/self/stat")) != nil)
+		log.Print("warnings: ", failure(syscall.InotifyInit1(0)), failure(os.Open("/proc/self/stat")))
 		write("work", "")
 		panic("a bug")
 	},
