@@ -14,7 +14,7 @@ func (p program) importCommand() *cobra.Command {
 		Short: "draft a scenario from traces, or Kubernetes, Compose, nginx or Envoy files",
 		Long: `Print a scenario file for the application that other files describe: Kubernetes manifests,
 a Compose file, nginx.conf, a configuration of Envoy, or traces as JSON of Jaeger, OTLP or
-Zipkin. A folder stands for the files in it.
+Zipkin. A folder stands for the files in it and below it, and - for standard input.
 
 Traces give the calls, the times and the load. Configurations give replicas and policies, but
 rarely say who calls whom, and never how long work takes. Comments in the draft
@@ -22,6 +22,7 @@ say what is a guess, and what was left out. "run" also takes these files directl
 		Example: p.examples(
 			example{"import k8s/ > shop.yaml", "draft, to be edited"},
 			example{"import traces.json.gz k8s/", "with recorded calls and times"},
+			example{"import - < rendered.yaml", "the output of helm template or kubectl kustomize"},
 			example{"run deployment.yaml", "run it as it is"},
 		),
 		Args: cobra.MinimumNArgs(1),

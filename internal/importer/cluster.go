@@ -22,6 +22,7 @@ type object struct {
 	Kind       string
 	Metadata   struct {
 		Name        string
+		Namespace   string
 		Labels      map[string]string
 		Annotations map[string]string
 	}
@@ -85,14 +86,23 @@ type backend struct {
 }
 
 type container struct {
-	Image string
-	Env   []struct {
-		Name  string
-		Value string
-	}
+	Image         string
+	Command, Args []string
+	Env           []containerVariable
+	EnvFrom       []struct {
+		Prefix    string
+		ConfigMap struct{ Name string } `yaml:"configMapRef"`
+	} `yaml:"envFrom"`
 	Resources struct {
 		Requests, Limits struct{ CPU string }
 	}
+}
+
+type containerVariable struct {
+	Name, Value string
+	From        struct {
+		ConfigMap struct{ Name, Key string } `yaml:"configMapKeyRef"`
+	} `yaml:"valueFrom"`
 }
 
 // documents reads the YAML or JSON documents of a file.
@@ -165,8 +175,11 @@ func (d *draft) object(o *object, n *yaml.Node) error {
 	name := serviceName(o.Metadata.Name)
 	switch o.Kind {
 	case "Deployment", "StatefulSet", "ReplicaSet", "ReplicationController", "DaemonSet", "Pod":
-		d.workload(name, o, n)
+		d.workload(d.claim(name, o.Metadata.Namespace), o, n)
+	case "ConfigMap":
+		return d.readConfigMap(o, n)
 	case "Service":
+		name = d.claim(name, o.Metadata.Namespace)
 		d.later = slices.Insert(d.later, 0, func() { d.service(o, name) }) // others use its name
 	case "Ingress":
 		d.later = append(d.later, func() { d.ingress(o) })
@@ -179,6 +192,9 @@ func (d *draft) object(o *object, n *yaml.Node) error {
 		if err != nil {
 			return err
 		}
+		if isKnown && d.inNamespace(name, o.Metadata.Namespace) != name && d.owners[name] != "" {
+			d.leave(n.Line, "the namespace of %s %s: it applies to the first service with its name", o.Kind, o.Metadata.Name)
+		}
 		if !isKnown && !strings.HasPrefix(o.APIVersion, "chaos-mesh.org/") {
 			d.omit(n.Line, o.Kind)
 		}
@@ -190,7 +206,7 @@ func (d *draft) object(o *object, n *yaml.Node) error {
 func (d *draft) ingress(o *object) {
 	weight, _ := strconv.Atoi(o.Metadata.Annotations["nginx.ingress.kubernetes.io/canary-weight"])
 	enter := func(path string, b backend) {
-		w := d.way(serviceName(cmp.Or(b.Service.Name, b.Old)))
+		w := d.way(d.inNamespace(serviceName(cmp.Or(b.Service.Name, b.Old)), o.Metadata.Namespace))
 		if w == nil {
 			return
 		}
@@ -218,11 +234,6 @@ func (d *draft) enter(w *way, part float64, why string) {
 	}
 }
 
-var (
-	host     = regexp.MustCompile(`(?:^|[/@])([a-z][a-z0-9-]*)(?:\.[a-z0-9.-]+)?(:\d+)?(?:$|/)`)
-	loadSize = regexp.MustCompile(`^USERS$|_USERS$|_VUS$`)
-)
-
 // workload reads an object that runs containers.
 func (d *draft) workload(name string, o *object, n *yaml.Node) {
 	d.kubernetes = true
@@ -238,14 +249,15 @@ func (d *draft) workload(name string, o *object, n *yaml.Node) {
 			d.omit(c.Line, "a second container in a pod")
 		}
 	}
-	u := d.add(&unit{name: name})
+	if slices.ContainsFunc(d.units, func(u *unit) bool { return u.name == name }) {
+		d.leave(n.Line, "%s is defined again, and these settings replace the earlier ones", name)
+	}
+	u := d.add(&unit{name: name, namespace: o.Metadata.Namespace})
 	u.labels, u.account = o.Spec.Template.Metadata.Labels, o.Spec.Template.Spec.Account
 	image := ""
 	if c := o.Spec.Template.Spec.Containers; len(c) > 0 {
 		image = c[0].Image
-		for _, v := range c[0].Env {
-			u.variable(v.Name, v.Value)
-		}
+		d.environments = append(d.environments, func() { d.environmentOf(u, &c[0]) })
 	}
 	replicas := 1
 	if o.Kind == "DaemonSet" {
@@ -299,17 +311,6 @@ func milli(text string) int {
 	return int(math.Ceil(x))
 }
 
-// variable looks for the name of another service in an environment variable.
-func (u *unit) variable(name, value string) {
-	if n, err := strconv.Atoi(value); err == nil && n > 0 && loadSize.MatchString(name) {
-		u.load = value + " users"
-	}
-	if m := host.FindStringSubmatch(value); m != nil && !telemetry.MatchString(m[1]) && (m[2] != "" || strings.Contains(name, "HOST") || strings.Contains(name, "ADDR") || strings.Contains(name, "URL")) {
-		u.calls = append(u.calls, serviceName(m[1]))
-		u.why = "environment variables such as " + printable(name)
-	}
-}
-
 var databases = regexp.MustCompile(`redis|valkey|memcached|postgres|mysql|mariadb|mongo|cassandra|cockroach`)
 
 // store makes a unit a database if its image is one.
@@ -332,7 +333,7 @@ func (d *draft) service(o *object, name string) {
 	}
 	var pods []share
 	for _, u := range d.units {
-		if u.selected(selector) {
+		if u.selected(selector) && sameNamespace(u.namespace, o.Metadata.Namespace) {
 			pods = append(pods, share{u, float64(u.replicas())})
 		}
 	}
@@ -358,7 +359,7 @@ func (d *draft) budget(o *object, n *yaml.Node) {
 		return
 	}
 	for _, u := range d.units {
-		if !u.selected(selector.Labels) || u.is != "" {
+		if !u.selected(selector.Labels) || u.is != "" || !sameNamespace(u.namespace, o.Metadata.Namespace) {
 			continue
 		}
 		missing := o.Spec.MaxUnavailable
@@ -396,7 +397,7 @@ func (d *draft) autoscaler(o *object, n *yaml.Node) {
 	if s.Least != nil {
 		least = *s.Least
 	}
-	u := d.unit(serviceName(s.Target.Name))
+	u := d.unit(d.inNamespace(serviceName(s.Target.Name), o.Metadata.Namespace))
 	if u == nil || target == 0 || least < 1 || s.Most < least {
 		d.leave(n.Line, "HorizontalPodAutoscaler %s: expected a deployment above it, and a target for the CPU utilization", o.Metadata.Name)
 		return

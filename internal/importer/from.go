@@ -30,8 +30,8 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// Files returns a scenario file for the application that some files describe. A path can be a folder. The
-// result is nil if no file is of a known kind.
+// Files returns a scenario file for the application that some files describe. A path can be a folder, or - for
+// standard input. The result is nil if no file is of a known kind.
 func Files(paths ...string) ([]byte, error) { return filesFor(nil, paths) }
 
 // For returns [Files] for the system that runs the drafts. A draft from traces then shows the latencies of its model
@@ -42,39 +42,16 @@ func For(system *scenarios.System) func(paths ...string) ([]byte, error) {
 
 func filesFor(system *scenarios.System, paths []string) ([]byte, error) {
 	d := &draft{services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{}, subsets: map[string]map[string]string{}, others: map[string]*other{}}
+	d.owners = map[string]string{}
 	for _, path := range paths {
-		list := []string{path}
-		if info, err := os.Stat(path); err == nil && info.IsDir() {
-			list = nil
-			entries, err := os.ReadDir(path)
-			if err != nil {
-				return nil, err
-			}
-			for _, ending := range []string{".yaml", ".yml", ".json", ".jsonl", ".gz", ".conf"} {
-				for _, e := range entries {
-					if textfile.Ext(e.Name()) == ending {
-						list = append(list, filepath.Join(path, e.Name()))
-					}
-				}
-			}
-		}
-		for _, name := range list {
-			isTraces, err := d.spans.ReadFile(name)
-			if isTraces {
-				d.sources = append(d.sources, printable(filepath.Base(name)))
-			} else if err == nil {
-				err = d.readFile(name)
-			}
-			if err != nil && name == path {
-				return nil, err
-			} else if err != nil { // a folder can have files of other programs
-				d.left = append(d.left, printable(err.Error()))
-			}
+		if err := d.readPath(path, nil); err != nil {
+			return nil, err
 		}
 	}
-	for _, f := range d.later {
+	for _, f := range slices.Concat(d.environments, d.later) {
 		f()
 	}
+	d.omitUnusedConfigMaps()
 	name := strings.TrimSuffix(filepath.Base(paths[0]), ".gz")
 	d.title = strings.Trim(notInName.ReplaceAllString(strings.ToLower(strings.TrimSuffix(name, filepath.Ext(name))), "-"), "-")
 	switch {
@@ -92,18 +69,22 @@ const machines = 3 // of Kubernetes
 
 // draft is an application in the making.
 type draft struct {
-	title, file string
-	sources     []string
-	units       []*unit
-	spans       traces.Reader
-	services    map[string]*way   // of Kubernetes, by their names
-	routes      map[string]*way   // of a mesh, by the names that its services call
-	later       []func()          // what needs all units
-	entries     map[string]string // units that users call, and why
-	paths       map[string]*way   // of ingresses
-	kubernetes  bool
-	left        []string          // what was left out, and where
-	others      map[string]*other // kinds and fields that were left out, perhaps often
+	title, file  string
+	sources      []string
+	units        []*unit
+	spans        traces.Reader
+	services     map[string]*way   // of Kubernetes, by their names
+	routes       map[string]*way   // of a mesh, by the names that its services call
+	later        []func()          // what needs all units
+	entries      map[string]string // units that users call, and why
+	paths        map[string]*way   // of ingresses
+	kubernetes   bool
+	seen         []os.FileInfo     // files and folders that were read
+	owners       map[string]string // the first namespace of each name
+	configMaps   []configMap
+	environments []func()          // they need all ConfigMaps
+	left         []string          // what was left out, and where
+	others       map[string]*other // kinds and fields that were left out, perhaps often
 
 	subsets map[string]map[string]string // labels of Istio's subsets, by host and name
 	virtual []virtual                    // services of Istio, with all their routes
@@ -129,6 +110,9 @@ type unit struct {
 	account  string   // of Kubernetes, by which a mesh knows it
 	allowed  []string // its callers, or nil if there is no policy
 	why      string   // of the calls
+
+	namespace string
+	addresses []address // from which calls come
 }
 
 // requests returns the names of what the unit can be asked for.
@@ -199,9 +183,11 @@ func (d *draft) leave(line int, format string, args ...any) {
 }
 
 // omit reports something that many files have. Only its first line is shown, and how often it comes.
-func (d *draft) omit(line int, what string) {
+func (d *draft) omit(line int, what string) { d.omitAt(fmt.Sprintf("%s:%d: ", d.file, line), what) }
+
+func (d *draft) omitAt(place, what string) {
 	if what = printable(what); d.others[what] == nil {
-		d.others[what] = &other{at: fmt.Sprintf("%s:%d: ", d.file, line)}
+		d.others[what] = &other{at: place}
 	}
 	d.others[what].count++
 }
@@ -253,21 +239,13 @@ func (d *draft) add(u *unit) *unit {
 	return u
 }
 
-func (d *draft) readFile(path string) error {
-	text, err := textfile.Read(path)
-	if err != nil {
-		return err
-	}
-	return d.read(path, text)
-}
-
 // read adds what a file describes, if it is of a known kind.
 func (d *draft) read(path string, text []byte) error {
 	d.file = printable(filepath.Base(path))
 	before, err := len(d.units)+len(d.later), error(nil)
 	if textfile.Ext(path) == ".conf" {
 		err = d.nginx(text)
-	} else {
+	} else if err = checkRendered(path, text); err == nil {
 		err = d.documents(path, text)
 	}
 	if len(d.units)+len(d.later) > before {
@@ -283,11 +261,10 @@ var telemetry = regexp.MustCompile(`(^|[^a-z])otel|opentelemetry|collector|jaege
 
 // write returns the scenario file.
 func (d *draft) write() []byte {
+	d.lookUp()
 	d.resolve()
 	b := &bytes.Buffer{}
-	fmt.Fprintf(b, "# Drafted from %s. Comments say what is a guess.\nscenario: %s\n", strings.Join(d.sources, ", "), cmp.Or(d.title, "app"))
-	fmt.Fprintf(b, "format: %d\n", format.Scenario.Number)
-	fmt.Fprintf(b, "shows: The services of %s, a crash, and how they recover. Load and CPU times are guesses.\nusers:\n", strings.Join(d.sources, ", "))
+	fmt.Fprint(b, "users:\n")
 	victim := d.writeUsers(b)
 	slow := time.Duration(0)
 	for _, u := range d.units {
@@ -321,8 +298,16 @@ func (d *draft) write() []byte {
 		fmt.Fprintf(b, "faults:\n  - at 10s for 3s: kill random 1 of %s\n", victim.name)
 	}
 	fmt.Fprint(b, "run: 40s\n")
+	head := d.head()
 	d.writeLeft(b)
-	return b.Bytes()
+	return append([]byte(head), b.Bytes()...)
+}
+
+// head returns the first fields of the scenario file, once all that was left out is known.
+func (d *draft) head() string {
+	shows := fmt.Sprintf("The services of %s, a crash, and how they recover. Load and CPU times are guesses.", d.sourceList())
+	return fmt.Sprintf("# Drafted from %s. Comments say what is a guess.\nscenario: %s\nformat: %d\n%s",
+		d.sourceList(), cmp.Or(d.title, "app"), format.Scenario.Number, showsField(append([]string{shows}, d.summary()...)))
 }
 
 // writeLeft lists what was left out.

@@ -63,13 +63,14 @@ func (t *traced) write(latencies string) []byte {
 	sources := t.sourceList()
 	fmt.Fprintf(b, "# Drafted from %s. Comments say what is a guess.\n%s", sources, latencies)
 	fmt.Fprintf(b, "scenario: %s\nformat: %d\n", cmp.Or(t.title, "app"), format.Scenario.Number)
-	fmt.Fprintf(b, "shows: %q\n", fmt.Sprintf("The services of %s, a crash, and how they recover. Calls, times and load come from %s.",
-		sources, count(t.Traces, "trace")))
+	t.left = append(t.left, t.omissions()...)
+	shows := fmt.Sprintf("The services of %s, a crash, and how they recover. Calls, times and load come from %s.",
+		sources, count(t.Traces, "trace"))
+	fmt.Fprint(b, showsField(append([]string{shows}, t.leftSummary()...)))
 	peak := t.Recordings[len(t.Recordings)-1]
 	t.writeApplication(b, peak, t.kubernetes)
 	victim := slices.MaxFunc(t.Services, func(a, b *traces.Service) int { return a.Replicas - b.Replicas })
 	fmt.Fprintf(b, "faults:\n  - at 10s for 3s: kill random 1 of %s\nrun: 40s\n", victim.Name)
-	t.left = append(t.left, t.omissions()...)
 	t.writeLeft(b)
 	return b.Bytes()
 }

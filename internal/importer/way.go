@@ -145,6 +145,9 @@ func (d *draft) resolve() {
 		var calls []string
 		for _, name := range u.calls {
 			w := d.way(name)
+			if w != nil && u.is == "" && w.to[0].unit != u && w.leadsTo(u, map[*unit]bool{}) {
+				d.left = append(d.left, "the call from "+u.name+" to "+name+", which would close a circle")
+			}
 			if w == nil || w.leadsTo(u, map[*unit]bool{}) || slices.ContainsFunc(u.ways, func(other *way) bool { return other.to[0].unit == w.to[0].unit }) {
 				continue
 			}

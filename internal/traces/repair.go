@@ -39,7 +39,8 @@ func (f *forest) completeCalls() (notes []string) {
 		v.endpoint, v.guessed = to, true
 	}
 	for _, service := range slices.Sorted(maps.Keys(unknown)) {
-		notes = append(notes, fmt.Sprintf("calls of %s that reach no traced service (%d), which count as its own time", service, unknown[service]))
+		const note = "calls of %s that reach no traced service (%d), which count as its own time"
+		notes = append(notes, fmt.Sprintf(note, service, unknown[service]))
 	}
 	return notes
 }

@@ -310,7 +310,8 @@ func TestFormats(t *testing.T) {
 			t.Errorf("%s:\n%s", name, got)
 		}
 	}
-	if got := listing(learn(t, zipkinShared, zipkinShared)); !strings.Contains(got, "5.9ms, cart.read\n1 of 1 traces with the same span twice") {
+	got := listing(learn(t, zipkinShared, zipkinShared))
+	if !strings.Contains(got, "5.9ms, cart.read\n1 of 1 traces with the same span twice") {
 		t.Errorf("the same file twice:\n%s", got)
 	}
 }

@@ -1,0 +1,165 @@
+package importer
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+)
+
+// standardInput is the path that stands for standard input.
+const standardInput = "-"
+
+// readPath adds a file, or the files of a folder. Above lists the folders whose kustomizations have led here.
+func (d *draft) readPath(path string, above []os.FileInfo) error {
+	if path == standardInput {
+		return d.readInput()
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return err
+	}
+	switch same := func(other os.FileInfo) bool { return os.SameFile(info, other) }; {
+	case slices.ContainsFunc(above, same):
+		return fmt.Errorf("%s: its kustomization includes itself", path)
+	case slices.ContainsFunc(d.seen, same):
+		return nil
+	case info.IsDir():
+		d.seen = append(d.seen, info)
+		return d.readFolder(path, append(slices.Clone(above), info))
+	}
+	isTraces, err := d.spans.ReadFile(path)
+	if isTraces {
+		d.sources = append(d.sources, printable(filepath.Base(path)))
+	}
+	if isTraces || err != nil {
+		return err
+	}
+	d.seen = append(d.seen, info)
+	text, err := textfile.Read(path)
+	if err != nil {
+		return err
+	}
+	return d.read(path, text)
+}
+
+func (d *draft) readInput() error {
+	const name = "stdin"
+	content, err := io.ReadAll(io.LimitReader(os.Stdin, textfile.MaxBytes+1))
+	if err != nil {
+		return err
+	}
+	text, err := textfile.Decode(name, content)
+	if err != nil {
+		return err
+	}
+	return d.read(name, text)
+}
+
+// readFolder adds the files of a folder, and then those of its subfolders. It does not follow links to folders.
+func (d *draft) readFolder(path string, above []os.FileInfo) error {
+	entries, err := os.ReadDir(path)
+	if err != nil {
+		return err
+	}
+	find := func(names ...string) string {
+		if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return slices.Contains(names, e.Name()) }); i >= 0 {
+			return filepath.Join(path, entries[i].Name())
+		}
+		return ""
+	}
+	if find("Chart.yaml") != "" {
+		return fmt.Errorf("%s is a Helm chart\nhint: helm template %[1]s | orrery import -", path)
+	}
+	if file := find("kustomization.yaml", "kustomization.yml", "Kustomization"); file != "" {
+		return d.kustomize(file, above)
+	}
+	for _, name := range contents(entries) {
+		if err := d.readPath(filepath.Join(path, name), above); err != nil { // a folder can have files of other programs
+			d.left = append(d.left, printable(strings.ReplaceAll(err.Error(), "\n", "; ")))
+		}
+	}
+	return nil
+}
+
+// contents returns the files that can describe an application, and then the subfolders. A Go program has none of
+// these, so that its folder stands for the program and not for the manifests below it.
+func contents(entries []os.DirEntry) (names []string) {
+	for _, ending := range []string{".yaml", ".yml", ".json", ".jsonl", ".gz", ".conf"} {
+		for _, e := range entries {
+			if !e.IsDir() && textfile.Ext(e.Name()) == ending {
+				names = append(names, e.Name())
+			}
+		}
+	}
+	if slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == "go.mod" || filepath.Ext(e.Name()) == ".go" }) {
+		return names
+	}
+	for _, e := range entries {
+		if name := e.Name(); e.IsDir() && name[0] != '.' && !slices.Contains([]string{"node_modules", "vendor", "testdata"}, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// kustomize adds the local resources of a kustomization. It applies none of its changes, and reports each.
+func (d *draft) kustomize(file string, above []os.FileInfo) error {
+	text, err := textfile.Read(file)
+	if err != nil {
+		return err
+	}
+	documents, err := yamlfile.Objects(file, text)
+	if err != nil {
+		return err
+	}
+	folder := filepath.Dir(file)
+	leave := func(n *yaml.Node, what string) {
+		line := fmt.Sprintf("%s:%d: %s; for all of it: kubectl kustomize %s | orrery import -", file, n.Line, what, folder)
+		d.left = append(d.left, printable(line))
+	}
+	for _, n := range documents {
+		for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
+			key, resources := n.Content[i], n.Content[i+1].Content
+			switch key.Value {
+			case "resources", "bases":
+			case "apiVersion", "kind", "metadata":
+				continue
+			default:
+				leave(key, key.Value)
+				continue
+			}
+			for _, resource := range resources {
+				path := filepath.Join(folder, resource.Value)
+				if _, err := os.Stat(path); err != nil {
+					leave(resource, "a resource that is remote or missing")
+				} else if err := d.readPath(path, above); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// helmAction matches a template that stands where YAML expects a line or a plain name.
+var helmAction = regexp.MustCompile(`(?m)^\s*(?:(?:name|replicas|image): "?)?\{\{-?[^}\n]*(?:\.Values|\.Release|\.Chart|include ")`)
+
+// checkRendered returns an error for a template of Helm.
+func checkRendered(path string, text []byte) error {
+	at := helmAction.FindIndex(text)
+	isRendered := strings.Contains(string(text), "# Source: ") // helm template writes this
+	if at == nil || isRendered || !strings.Contains(string(text), "apiVersion:") {
+		return nil
+	}
+	before := text[:at[0]+strings.Index(string(text[at[0]:]), "{{")]
+	return textfile.ErrorAfter(path, before, "a template of Helm, expected a manifest\nhint: helm template CHART | orrery import -")
+}
