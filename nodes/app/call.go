@@ -156,6 +156,14 @@ func (c *caller) call(p *sim.Proc, q *request, m Call, until deadline) (checker.
 	if c.store != nil {
 		return c.ask(p, m, until)
 	}
+	began := p.World().Now()
+	value, err := c.tries(p, q, m, until)
+	c.report(p, "", began, err)
+	return value, err
+}
+
+// tries sends the tries of a call to a service that is no store.
+func (c *caller) tries(p *sim.Proc, q *request, m Call, until deadline) (checker.Value, error) {
 	if own := p.Elapsed() + c.Deadline; c.Deadline > 0 {
 		if until.sent = true; until.at == 0 || own < until.at {
 			until.at = own
@@ -244,7 +252,9 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, until deadline) (checker
 	if until.sent {
 		m.Left = max(1, until.at-began)
 	}
+	sent := p.World().Now()
 	answer, err := c.send(p, to, m, until.limit(c.Timeout, began))
+	c.report(p, to.name, sent, err)
 	c.pool.done(to, began, p.Elapsed(), judge(err))
 	c.watch.hears(p, to)
 	was := breaker.State

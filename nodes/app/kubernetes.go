@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -88,6 +89,11 @@ func (r *run) replicas(s *service) []string {
 	return r.kube.Pods(s.name)
 }
 
+// started leaves out the pods that have no node yet, so that faults cannot choose them.
+func started(c *scenarios.Cluster, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.World().Lookup(name) == nil })
+}
+
 // servers returns the names of all nodes that exist now.
 func (r *run) servers() (names []string) {
 	for _, s := range r.services {
@@ -101,7 +107,7 @@ func (a *app) addKube(s *scenarios.System) {
 	for i := range kit.Settings[kube.Config](a.kube).Machines {
 		s.Roles = append(s.Roles, scenarios.Role{
 			Name: "machine-" + strconv.Itoa(i+1), Help: "a machine of Kubernetes: its kubelet and its pods",
-			Find: func(c *scenarios.Cluster) []string { return of(c).kube.On(i) },
+			Find: func(c *scenarios.Cluster) []string { return started(c, of(c).kube.On(i)) },
 		})
 	}
 	deploy := func(broken bool) func(c *scenarios.Cluster, p *sim.Proc) {

@@ -37,3 +37,18 @@ run: 20s`, nil)
 		t.Error(r.kube.Twin.Reason)
 	}
 }
+
+// A fault cannot choose a pod that has not started.
+func TestFaultDuringRollout(t *testing.T) {
+	for _, target := range []string{"random 1 of web", "machine-3"} {
+		_, report := execute(t, `
+users: {web.page: 2/s}
+kubernetes: {machines: 3}
+services: {web: {replicas: 2, page: [1ms]}}
+faults: ["at 2s: do deploy web", "at 4s for 1s: kill `+target+`"]
+run: 6s`, nil)
+		if report.Skipped != nil || report.Actions != 2 {
+			t.Errorf("%s: %d actions, skipped %v", target, report.Actions, report.Skipped)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/inventory"
 	"github.com/orrery-sim/orrery/nodes/app/kube"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -22,6 +23,7 @@ type run struct {
 	users    map[string]callers // of the clients' machines
 	kube     *kube.Cluster      // or nil
 
+	callWatchers []func(inventory.Call)
 	certificates map[string]Certificate // in the memory of each node
 }
 

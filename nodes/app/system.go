@@ -86,7 +86,7 @@ func describe(fields map[string]*yaml.Node) scenarios.Description {
 	s.Kinds = []workload.Kind{{Name: "users", Help: "the requests in the field users", Next: a.next}}
 	for _, service := range a.services {
 		s.Roles = append(s.Roles, scenarios.Role{Name: service.name, Help: "the replicas of " + service.name, Find: func(c *scenarios.Cluster) []string {
-			return of(c).replicas(service)
+			return started(c, of(c).replicas(service))
 		}})
 		if service.store != nil && service.of == nil {
 			s.Roles = append(s.Roles, storeRoles(service)...)

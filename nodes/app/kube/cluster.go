@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/inventory"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -45,6 +46,7 @@ type Deployment struct {
 	created  int
 	advice   []advice // of the autoscaler, latest last
 	lastTick time.Duration
+	progress progress
 }
 
 type advice struct {
@@ -71,6 +73,8 @@ type Pod struct {
 
 	leaving bool   // it is being deleted, and its name is not free yet
 	host    string // with a stable name: the machine that has started it last
+
+	status
 }
 
 // Cluster is a Kubernetes cluster in a world. The state of its control plane survives crashes.
@@ -117,9 +121,10 @@ func Place(w *sim.World, c Config, m Mutants, deployments []*Deployment, tell fu
 		for range d.Replicas {
 			pod := k.create(d)
 			k.schedule(pod)
-			pod.ready = true
+			pod.ready, pod.phase = true, inventory.Running
 			k.add(d, pod)
 		}
+		k.trackProgress(d)
 	}
 	k.publish()
 	w.Node(ControlPlane, k.control)
@@ -283,6 +288,7 @@ func (k *Cluster) add(d *Deployment, pod *Pod) *sim.Node {
 			d.Boot(p)
 		})
 	}
+	pod.boot = 1
 	n.SetLabel("service", d.Name)
 	n.SetLabel("app", d.Name)
 	n.Supervise()
@@ -326,6 +332,7 @@ func (k *Cluster) control(p *sim.Proc) {
 				k.autoscale(p, d)
 			}
 			k.reconcile(p, d)
+			k.trackProgress(d)
 		}
 		if p.Elapsed()-last >= autoscale {
 			last += autoscale
@@ -351,6 +358,7 @@ func (k *Cluster) hear(p *sim.Proc, r Report) Orders {
 				continue
 			}
 			o.Pods = append(o.Pods, pod.Name)
+			k.report(pod)
 			for _, s := range r.Pods {
 				if s.Pod == pod.Name && s.Ready != pod.ready {
 					pod.ready, pod.since = s.Ready, p.World().Now()

@@ -105,7 +105,7 @@ func (k *Cluster) start(p *sim.Proc, m *machine, c *container, pod *Pod) {
 		return
 	}
 	if n.Up() && pod.host == m.name {
-		c.node = n // somebody else has restarted it meanwhile
+		c.node, pod.boot = n, max(pod.boot, n.Incarnation()) // somebody else has restarted it meanwhile
 		return
 	}
 	p.Chance("stable-names")
@@ -113,7 +113,7 @@ func (k *Cluster) start(p *sim.Proc, m *machine, c *container, pod *Pod) {
 		k.Twin = scenarios.Violated("%s starts %s, which still runs on %s", m.name, pod.Name, pod.host)
 		k.Twin.Event = p.World().Events()
 	}
-	c.node, pod.host = n, m.name
+	c.node, pod.host, pod.boot = n, m.name, n.Incarnation()+1
 	k.restart(c)
 }
 
@@ -139,6 +139,9 @@ func (k *Cluster) care(p *sim.Proc, c *container) {
 			pause = min(first<<min(c.restarts-1, 10), longest)
 		}
 		c.restarts++
+		if _, pod := k.find(c.node.Name()); pod != nil {
+			pod.backoff = pause > 0
+		}
 		c.ready, c.waits = false, true
 		p.After(pause, func(p *sim.Proc) {
 			if c.waits, c.started, c.probed = false, p.Elapsed(), 0; !c.deleted {
