@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -90,9 +91,10 @@ lasts from a fault until clients are served well again. It harms clients if it b
 	c.Flags().DurationVar(&s.length, "for", 0, "`TIME` run for this virtual time, such as 30m, instead of that of the scenario")
 	c.Flags().DurationVar(&a.every, "every", time.Second, "`TIME` virtual time between two scrapes, and between two evaluations of a group without an interval")
 	c.Flags().StringArrayVar(&a.limits, "objective", alerts.Objectives, "`OBJECTIVE` what clients must get, or else an incident harms them; can be repeated")
+	c.Flags().StringArrayVar(&a.labels, "target-label", nil, "`NAME=VALUE` a label that your Prometheus gives to all scraped series, such as namespace=shop; can be repeated")
 	c.Flags().StringVar(&test, "test", "", "`FILE` write the run as a unit test for promtool test rules")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the results as JSON")
-	c.Flags().BoolVar(&strict, "strict", false, "fail if an incident that harms clients is missed, or an alarm is false")
+	c.Flags().BoolVar(&strict, "strict", false, "fail if an incident that harms clients is missed, an alarm is false, or all alerts are skipped")
 	return c
 }
 
@@ -100,6 +102,7 @@ lasts from a fault until clients are served well again. It harms clients if it b
 type alerting struct {
 	every      time.Duration
 	limits     []string
+	labels     []string
 	objectives []scenarios.Objective
 	rules      *alerts.Rules
 	test       string
@@ -124,23 +127,35 @@ func (a *alerting) load(rules string) error {
 		}
 		a.objectives = append(a.objectives, o)
 	}
+	labels := map[string]string{}
+	for _, text := range a.labels {
+		m := labelPair.FindStringSubmatch(text)
+		if m == nil || m[1] == "job" || m[1] == "instance" {
+			return fmt.Errorf("--target-label %s: expected a name other than job and instance, and a value, such as namespace=shop", text)
+		}
+		labels[m[1]] = m[2]
+	}
 	var err error
-	a.rules, err = alerts.Load(rules)
+	if a.rules, err = alerts.Load(rules); err == nil {
+		a.rules.Labels = labels
+	}
 	return err
 }
 
+var labelPair = regexp.MustCompile(`^([a-zA-Z][a-zA-Z0-9_]*)=(.+)$`)
+
 // warn lists the rules that could not be evaluated, or not in every run.
-func (a *alerting) warn(out io.Writer) {
+func (a *alerting) warn(out io.Writer, skipped []alerts.Unknown) {
 	var list []string
-	for _, u := range a.rules.Unknown {
-		list = append(list, u.String())
-	}
 	for _, g := range a.grades {
 		for text := range strings.SplitSeq(g.Problems, "\n") {
 			if text != "" && !slices.Contains(list, text) {
 				list = append(list, text)
 			}
 		}
+	}
+	for _, u := range skipped {
+		list = append(list, u.String())
 	}
 	const most = 10
 	for i, text := range list {
@@ -207,8 +222,8 @@ func (a *alerting) print(c *cobra.Command, asJSON, strict bool) error {
 		}
 	}
 	err := write(c.OutOrStdout())
-	a.warn(c.ErrOrStderr())
-	if c.Context().Err() != nil {
+	a.warn(c.ErrOrStderr(), sum.Skipped)
+	if c.Context().Err() != nil || strict && len(sum.Scores) == 1 { // no alert was evaluated
 		return ended(c, sim.Unknown.ExitCode(), err)
 	}
 	if bad := len(sum.Missed) + sum.Scores[0].False; strict && bad > 0 {

@@ -19,6 +19,8 @@ type Incident struct {
 	Faults []string `json:"faults"`
 	Harm   string   `json:"harm,omitempty"` // how clients fared, if it broke an objective
 	Alarms []*Alarm `json:"-"`              // that report it, in the order of their times
+
+	healed time.Duration // when the cluster was whole again, at To or later
 }
 
 // Grade tells how well the rules reported the faults of one run.
@@ -28,7 +30,9 @@ type Grade struct {
 	Begin     time.Duration `json:"begin_ns"` // when the cluster had started and served its clients well
 	Incidents []*Incident   `json:"incidents"`
 	Alarms    []*Alarm      `json:"alarms"`
-	Problems  string        `json:"problems,omitempty"` // of rules that failed, or that no node can match
+	Problems  string        `json:"problems,omitempty"` // of rules that failed
+
+	choice *choice
 }
 
 // Grade evaluates the rules for a run that has ended and is not closed yet. An incident that breaks one of
@@ -44,16 +48,29 @@ func (r *Rules) Grade(ctx context.Context, run *scenarios.Run, report *scenarios
 	}
 	all := incidents(run, report, harm)
 	g := &Grade{Scenario: run.Scenario.FullName(), Seed: report.Seed, Begin: all[0].To, Incidents: all[1:]}
-	var err error
-	if g.Alarms, err = r.Evaluate(ctx, m, g.Begin); err != nil {
+	for _, in := range g.Incidents {
+		in.healed = max(in.To, min(m.Scraper().Healed(in.To)-m.Every(), report.At))
+	}
+	e := r.newEvaluation(ctx, m, g.Begin)
+	defer e.engine.Close()
+	if err := e.run(); err != nil {
 		g.Problems = err.Error()
 	}
+	g.Alarms, g.choice = e.alarms, e.choice
 	for _, a := range g.Alarms {
 		if a.attribute(g.Incidents); a.Incident == 0 {
 			a.Harm = harm(scenarios.Period{From: max(a.Active-a.window, g.Begin), To: a.Fired})
 		}
 	}
 	return g
+}
+
+// evaluates reports whether the run has evaluated an alert with this name, or any alert if it is "".
+func (g *Grade) evaluates(alert string) bool {
+	if g.choice == nil { // somebody has decoded it
+		return true
+	}
+	return slices.ContainsFunc(g.choice.rules, func(r *rule) bool { return r.Alert != "" && (alert == "" || r.Alert == alert) })
 }
 
 // incidents joins faults that overlap. The first incident is the start of the cluster, until clients are
@@ -107,7 +124,7 @@ func (a *Alarm) attribute(list []*Incident) {
 		if in.From > a.Active {
 			continue
 		}
-		if a.Active-a.window > in.To {
+		if a.Active-a.window > max(in.To, in.healed) {
 			return
 		}
 		a.Incident = i + 1

@@ -20,18 +20,20 @@ import (
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
-	"github.com/orrery-sim/orrery/telemetry/metrics"
 )
 
 // Rules are the groups of some rule files.
 type Rules struct {
-	Unknown []Unknown // rules that cannot be evaluated
+	// Unknown lists the rules that need a metric that Orrery does not simulate. A program may serve it, and a run may lack
+	// others: [Summary] has the rules that were skipped.
+	Unknown []Unknown
+	// Labels are added to all scraped series, such as namespace or cluster.
+	Labels map[string]string
 
-	paths  []string
-	groups []*group
-	names  group                    // see [names]
-	labels map[string][]string      // of each metric; nil if a recording rule makes it
-	age    map[string]time.Duration // of the oldest data behind a metric that a recording rule makes
+	paths   []string
+	groups  []*group
+	ignored []Unknown                // documents
+	age     map[string]time.Duration // of the oldest data behind a metric that a recording rule makes
 
 	resource string // a file with a PrometheusRule, or ""
 }
@@ -55,11 +57,10 @@ type group struct {
 // rule is an alerting or a recording rule.
 type rule struct {
 	rulefmt.Rule
-	file    *file
-	line    int // of the expression
-	parsed  parser.Expr
-	window  time.Duration // age of the oldest data that the expression reads
-	skipped bool
+	file   *file
+	line   int // of the expression
+	parsed parser.Expr
+	window time.Duration // age of the oldest data that the expression reads
 }
 
 func (r *rule) name() string { return cmp.Or(r.Alert, r.Record) }
@@ -72,19 +73,7 @@ type file struct {
 // Load reads rule files. As in the configuration of Prometheus, a name can be a pattern such as
 // rules/*.yml.
 func Load(pattern string) (*Rules, error) {
-	r := &Rules{labels: map[string][]string{}, age: map[string]time.Duration{}}
-	for i := range metrics.Catalog {
-		f := &metrics.Catalog[i]
-		if strings.HasPrefix(f.Name, "orrery_measure") { // known only at the end of the run
-			continue
-		}
-		for _, name := range f.Samples() {
-			r.labels[name] = append(slices.Clip(f.Labels), "le")
-			if slices.Contains(f.Labels, "node") {
-				r.labels[name] = append(r.labels[name], "job", "instance")
-			}
-		}
-	}
+	r := &Rules{age: map[string]time.Duration{}}
 	paths, err := filepath.Glob(pattern)
 	if len(paths) == 0 || err != nil {
 		paths = []string{pattern} // reading it explains the error
@@ -98,10 +87,10 @@ func Load(pattern string) (*Rules, error) {
 	if len(r.groups) == 0 {
 		return nil, fmt.Errorf("%s has no groups, expected groups with rules", pattern)
 	}
-	if err := r.useNames(); err != nil {
-		return nil, err
+	r.Unknown = slices.Clone(r.ignored)
+	for _, s := range r.choose(nil).skipped {
+		r.Unknown = append(r.Unknown, s.Unknown)
 	}
-	r.skip()
 	r.measure()
 	return r, nil
 }
@@ -129,7 +118,7 @@ func (r *Rules) parse(path string, text []byte) error {
 		case kind != nil: // another object of Kubernetes
 		case i > 0:
 			place := fmt.Sprintf("%s:%d:%d", path, d.Line, d.Column)
-			r.Unknown = append(r.Unknown, Unknown{place, "the document", "Prometheus reads only the first, so join their groups"})
+			r.ignored = append(r.ignored, Unknown{place, "the document", "Prometheus reads only the first, so join their groups"})
 		default:
 			groups, errs := rulefmt.Parse(text, false, model.UTF8Validation)
 			if errs != nil {
@@ -156,9 +145,6 @@ func (r *Rules) addGroups(from *file, groups *rulefmt.RuleGroups, tree *yaml.Nod
 		for j, rule := range g.Rules {
 			if err := to.add(rule, from, places.Groups[i].Rules[j].Expr.Line); err != nil {
 				return err
-			}
-			if rule.Record != "" {
-				r.labels[rule.Record] = nil
 			}
 		}
 	}
@@ -224,78 +210,20 @@ func (f *file) explain(errs []error) error {
 	return errors.Join(list...)
 }
 
-// all returns the rules of all groups that are not skipped.
+// all returns the rules of all groups.
 func (r *Rules) all() (list []*rule) {
 	for _, g := range r.groups {
-		list = append(list, g.evaluated()...)
+		list = append(list, g.rules...)
 	}
 	return list
 }
 
-func (g *group) evaluated() []*rule {
-	return slices.DeleteFunc(slices.Clone(g.rules), func(r *rule) bool { return r.skipped })
-}
-
-// skip finds the rules that cannot be evaluated. If a recording rule is one of them, so are the rules
-// that need its metric.
-func (r *Rules) skip() {
-	for found := true; found; {
-		found = false
-		for _, rule := range r.all() {
-			word, why := r.missing(rule.parsed)
-			if steps(rule.parsed) > mostSteps {
-				why = fmt.Sprintf("its subquery has more than %d steps", int(mostSteps))
-			}
-			if why == "" {
-				continue
-			}
-			found, rule.skipped = true, true
-			r.Unknown = append(r.Unknown, Unknown{rule.file.place(word, rule.line), rule.name(), why})
-			if rule.Record != "" && !r.records(rule.Record) {
-				delete(r.labels, rule.Record)
-			}
-		}
+// offset returns how far back the rules of a group look.
+func (g *group) offset() time.Duration {
+	if g.QueryOffset == nil {
+		return 0
 	}
-}
-
-// mostSteps is the maximum number of steps of subqueries. A mistyped one could take hours.
-const mostSteps = 1e6
-
-// steps returns the number of steps of the subqueries in an expression.
-func steps(expr parser.Expr) (most float64) {
-	parser.Inspect(expr, func(node parser.Node, path []parser.Node) error {
-		product := 1.0
-		for _, n := range append(path, node) {
-			if q, ok := n.(*parser.SubqueryExpr); ok {
-				product *= float64(q.Range) / float64(cmp.Or(q.Step, time.Second))
-			}
-		}
-		most = max(most, product)
-		return nil
-	})
-	return most
-}
-
-// records reports whether a rule makes this metric.
-func (r *Rules) records(name string) bool {
-	return slices.ContainsFunc(r.all(), func(r *rule) bool { return r.Record == name })
-}
-
-// missing returns the first metric or label in an expression that does not exist, and the reason.
-func (r *Rules) missing(expr parser.Expr) (word, why string) {
-	for _, matchers := range parser.ExtractSelectors(expr) {
-		name := metricName(matchers)
-		known, ok := r.labels[name]
-		if name != "" && name != alertsMetric && !ok {
-			return name, "there is no metric " + name + suggest.Hint(name, slices.Sorted(maps.Keys(r.labels)))
-		}
-		for _, m := range matchers {
-			if known != nil && m.Name != labels.MetricName && !slices.Contains(known, m.Name) && !m.Matches("") {
-				return m.Name, fmt.Sprintf("%s has no label %s%s", name, m.Name, suggest.Hint(m.Name, known))
-			}
-		}
-	}
-	return "", ""
+	return time.Duration(*g.QueryOffset)
 }
 
 // metricName returns the name that a selector asks for, or "" if it is a pattern.

@@ -16,6 +16,7 @@ import (
 // Score tells how well an alert did in many runs.
 type Score struct {
 	Alert    string          `json:"alert"`    // "" stands for all alerts together
+	Of       int             `json:"of"`       // incidents that harmed clients, in the runs that did not skip it
 	Detected int             `json:"detected"` // incidents that harmed clients and were reported
 	After    []time.Duration `json:"after_ns"` // from their beginning, sorted, without those that began while it fired
 	Harmless int             `json:"harmless"` // reported incidents that did not harm clients
@@ -33,24 +34,33 @@ type Summary struct {
 	Slow      []string  `json:"slow"`    // those of them whose "for" is longer than each incident
 	Skipped   []Unknown `json:"skipped"`
 	Grades    []*Grade  `json:"results"`
+
+	ungraded []string // alerts that all runs have skipped
 }
 
 // Summarize adds up the grades of several runs.
 func (r *Rules) Summarize(grades []*Grade) *Summary {
-	s := &Summary{Runs: len(grades), Scores: []*Score{{}}, Missed: []string{}, Skipped: r.Unknown, Grades: grades}
+	s := &Summary{Runs: len(grades), Scores: []*Score{{}}, Missed: []string{}, Skipped: r.skipped(grades), Grades: grades}
+	var names []string
 	for _, rule := range r.all() {
-		if rule.Alert != "" && !slices.ContainsFunc(s.Scores, func(s *Score) bool { return s.Alert == rule.Alert }) {
+		if rule.Alert == "" || slices.Contains(names, rule.Alert) {
+			continue
+		}
+		names = append(names, rule.Alert)
+		if len(grades) == 0 || slices.ContainsFunc(grades, func(g *Grade) bool { return g.evaluates(rule.Alert) }) {
 			s.Scores = append(s.Scores, &Score{Alert: rule.Alert})
+		} else {
+			s.ungraded = append(s.ungraded, rule.Alert)
 		}
 	}
 	longest := time.Duration(0)
 	for _, g := range grades {
 		s.Incidents += len(g.Incidents)
 		for _, in := range g.Incidents {
-			longest = max(longest, in.Length())
+			longest = max(longest, in.Length(), in.healed-in.From)
 			if in.Harm != "" {
 				s.Harmful++
-				if len(in.Alarms) == 0 {
+				if len(in.Alarms) == 0 && g.evaluates("") {
 					s.Missed = append(s.Missed, fmt.Sprintf("%s, seed %d, %s at %s, %s", g.Scenario, g.Seed, in.faults(), short(in.From), in.Harm))
 				}
 			}
@@ -74,10 +84,32 @@ func (r *Rules) Summarize(grades []*Grade) *Summary {
 	return s
 }
 
+// skipped returns the ignored documents, and the rules that some run has skipped.
+func (r *Rules) skipped(grades []*Grade) []Unknown {
+	if len(grades) == 0 || grades[0].choice == nil {
+		return r.Unknown
+	}
+	list, listed := slices.Clone(r.ignored), map[*rule]bool{}
+	for _, g := range grades {
+		for i := 0; g.choice != nil && i < len(g.choice.skipped); i++ {
+			if s := g.choice.skipped[i]; !listed[s.rule] {
+				list, listed[s.rule] = append(list, s.Unknown), true
+			}
+		}
+	}
+	return list
+}
+
 // add adds the alarms of one run.
 func (s *Score) add(g *Grade) {
+	if !g.evaluates(s.Alert) {
+		return
+	}
 	mine := func(a *Alarm) bool { return s.Alert == "" || s.Alert == a.Alert }
 	for _, in := range g.Incidents {
+		if in.Harm != "" {
+			s.Of++
+		}
 		first := in.first(mine)
 		switch {
 		case first == nil:
@@ -116,8 +148,12 @@ func (s *Summary) WriteText(out io.Writer) error {
 	if len(s.Grades) == 1 {
 		name = fmt.Sprintf("%s, seed %d", s.Grades[0].Scenario, s.Grades[0].Seed)
 	}
+	if len(s.Scores) == 1 && s.ungraded != nil {
+		_, err := fmt.Fprintf(out, "%s: not graded, because all alerts are skipped: %s\n", name, strings.Join(s.ungraded, ", "))
+		return err
+	}
 	all := s.Scores[0]
-	fmt.Fprintf(out, "%s: %s, detected %d of the %d that harmed clients, %s\n", name, record.Count(s.Incidents, "incident"), all.Detected, s.Harmful, record.Count(all.False, "false alarm"))
+	fmt.Fprintf(out, "%s: %s, detected %d of the %d that harmed clients, %s\n", name, record.Count(s.Incidents, "incident"), all.Detected, all.Of, record.Count(all.False, "false alarm"))
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	if len(s.Grades) == 1 {
 		s.Grades[0].write(w)
@@ -127,13 +163,31 @@ func (s *Summary) WriteText(out io.Writer) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	if s.Silent != nil {
-		fmt.Fprintf(out, "\nnever fired: %s\n", strings.Join(s.Silent, ", "))
-	}
-	if s.Slow != nil {
-		fmt.Fprintf(out, "longer \"for\" than any incident: %s\n", strings.Join(s.Slow, ", "))
+	gap := "\n"
+	for _, list := range []struct {
+		title string
+		names []string
+	}{{"never fired", s.Silent}, {`longer "for" than any incident`, s.Slow}, {"skipped", s.ungraded}} {
+		if list.names != nil {
+			fmt.Fprintf(out, "%s%s\n", gap, wrapped(list.title+":", list.names))
+			gap = ""
+		}
 	}
 	return nil
+}
+
+// wrapped returns a title and names with commas, in lines that fit on a screen.
+func wrapped(title string, names []string) string {
+	const width = 120
+	lines := []string{title}
+	for word := range strings.FieldsSeq(strings.Join(names, ", ")) {
+		if last := &lines[len(lines)-1]; len(*last)+1+len(word) <= width {
+			*last += " " + word
+		} else {
+			lines = append(lines, "  "+word)
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // write writes the incidents and the alarms of one run.
@@ -184,7 +238,7 @@ func (s *Summary) write(out io.Writer) {
 		if n := len(score.After); n > 0 {
 			median, longest = short(score.After[(n-1)/2]), short(score.After[n-1])
 		}
-		fmt.Fprintf(out, "%s\t%d of %d\t%s\t%s\t%d\t%d\n", cmp.Or(score.Alert, "(any)"), score.Detected, s.Harmful, median, longest, score.Harmless, score.False)
+		fmt.Fprintf(out, "%s\t%d of %d\t%s\t%s\t%d\t%d\n", cmp.Or(score.Alert, "(any)"), score.Detected, score.Of, median, longest, score.Harmless, score.False)
 	}
 	const most = 5
 	for i, text := range s.Missed {
@@ -201,11 +255,18 @@ func (s *Summary) write(out io.Writer) {
 
 // faults names the first faults.
 func (in *Incident) faults() string {
-	const most = 2
-	if more := len(in.Faults) - most; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(in.Faults[:most], ", "), more)
+	const most, longest = 2, 45
+	var names []string
+	for _, name := range in.Faults[:min(most, len(in.Faults))] {
+		if len(name) > longest { // such as one with many targets
+			name = name[:strings.LastIndex(name[:longest], " ")+1] + "..."
+		}
+		names = append(names, name)
 	}
-	return strings.Join(in.Faults, ", ")
+	if more := len(in.Faults) - most; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), more)
+	}
+	return strings.Join(names, ", ")
 }
 
 // short rounds a time for people.

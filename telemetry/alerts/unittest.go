@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"math"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -18,7 +17,6 @@ import (
 	"github.com/prometheus/prometheus/model/value"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/telemetry"
 	"github.com/orrery-sim/orrery/telemetry/metrics"
 )
 
@@ -27,6 +25,7 @@ type (
 	unitTests struct {
 		RuleFiles []string       `yaml:"rule_files"`
 		Every     model.Duration `yaml:"evaluation_interval"`
+		Order     []string       `yaml:"group_eval_order"` // or else promtool takes any
 		Tests     []unitTest     `yaml:"tests"`
 	}
 	unitTest struct {
@@ -51,7 +50,7 @@ type (
 )
 
 // WriteTest writes a run as a unit test for "promtool test rules": the metrics that the rules read, and
-// the alerts that must fire. The time of the test starts at begin, see [Rules.Evaluate]. The test names the
+// the alerts that must fire. The test starts with up to 1000 scrapes of the calm past, see [Rules.Evaluate]. The test names the
 // rule files relative to its own path. All groups are evaluated at the same interval, as promtool does.
 func (r *Rules) WriteTest(ctx context.Context, out io.Writer, path string, m *metrics.Meter, begin time.Duration) error {
 	if r.resource != "" {
@@ -60,17 +59,27 @@ func (r *Rules) WriteTest(ctx context.Context, out io.Writer, path string, m *me
 	e := r.newEvaluation(ctx, m, begin)
 	defer e.engine.Close()
 	test := unitTest{Every: model.Duration(e.every)}
+	if m.Scraper().Longest()%e.every != 0 {
+		return fmt.Errorf("promtool needs one interval: the programs are scraped every %v, which is no multiple of %v", m.Scraper().Longest(), e.every)
+	}
+	if e.hasPast {
+		const mostScrapes = 1000 // promtool evaluates all rules for each
+		e.begin -= min(e.length/e.every+1, mostScrapes) * e.every
+	}
 	for _, name := range slices.Sorted(maps.Keys(e.store.names)) {
 		for _, s := range e.store.names[name] {
-			test.Series = append(test.Series, unitSeries{name + s.labels.DropMetricName().String(), notation(s.samples, telemetry.Wall(e.begin).UnixMilli(), e.every)})
+			slope := s.unroll(millis(e.begin))
+			test.Series = append(test.Series, unitSeries{name + s.labels.DropMetricName().String(), notation(s.samples, millis(e.begin), e.every, slope)})
 		}
 	}
+	e.hasPast = false
+	e.plan()
 	last := map[string]string{}
 	for at := e.begin; at <= e.end && ctx.Err() == nil; at += e.every {
 		firing := map[string][]unitAlert{}
 		var names []string
-		for _, g := range r.groups {
-			for _, rule := range g.evaluated() {
+		for _, g := range e.groups {
+			for _, rule := range g.rules {
 				e.evaluate(g, rule, at)
 				if rule.Alert == "" {
 					continue
@@ -93,6 +102,11 @@ func (r *Rules) WriteTest(ctx context.Context, out io.Writer, path string, m *me
 		}
 	}
 	file := unitTests{Every: test.Every, Tests: []unitTest{test}}
+	for _, g := range r.groups {
+		if !slices.Contains(file.Order, g.Name) {
+			file.Order = append(file.Order, g.Name)
+		}
+	}
 	for _, rules := range r.paths {
 		there, err := filepath.Abs(rules)
 		here, err2 := filepath.Abs(filepath.Dir(path))
@@ -120,8 +134,23 @@ func (e *evaluation) firing(r *rule) (list []unitAlert) {
 	return list
 }
 
-// notation writes samples as promtool reads them: 1+0x4 stands for five ones, and _ for a missing one.
-func notation(list samples, begin int64, every time.Duration) string {
+// unroll replaces the past of a series by its samples since a time, and returns their increase. They are sums, as in promtool.
+func (s *series) unroll(since int64) (slope float64) {
+	p := s.past
+	if s.past = nil; p == nil || p.end < since {
+		return 0
+	}
+	var list samples
+	for next := p.at((p.end - since) / p.step); next.at <= p.end; next = (sample{next.at + p.step, next.value + p.slope}) {
+		list = append(list, next)
+	}
+	s.samples = append(list, s.samples...)
+	return p.slope
+}
+
+// notation writes samples as promtool reads them: 1+0x4 stands for five ones, and _ for a missing one. The first samples
+// may grow by a slope.
+func notation(list samples, begin int64, every time.Duration, slope float64) string {
 	var words []string
 	due := begin
 	for i := 0; i < len(list); {
@@ -130,16 +159,17 @@ func notation(list samples, begin int64, every time.Duration) string {
 			words = append(words, fmt.Sprintf("_x%d", missing))
 		}
 		n := 1
-		for i+n < len(list) && math.Float64bits(list[i+n].value) == math.Float64bits(s.value) && list[i+n].at == s.at+int64(n)*every.Milliseconds() {
+		for i+n < len(list) && list[i+n].value == list[i+n-1].value+slope && list[i+n].at == s.at+int64(n)*every.Milliseconds() {
 			n++
 		}
-		text := strconv.FormatFloat(s.value, 'g', -1, 64)
+		text := strconv.FormatFloat(s.value, 'f', -1, 64)
 		switch {
 		case value.IsStaleNaN(s.value):
 			text = "stale"
 		case n > 1:
-			text += fmt.Sprintf("+0x%d", n-1)
+			text += fmt.Sprintf("+%sx%d", strconv.FormatFloat(slope, 'f', -1, 64), n-1)
 		}
+		slope = 0
 		words = append(words, text)
 		i += n
 		due = s.at + int64(n)*every.Milliseconds()

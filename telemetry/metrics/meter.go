@@ -12,6 +12,7 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/telemetry"
+	"github.com/orrery-sim/orrery/telemetry/internal/scrape"
 )
 
 // Meter measures a run. Counters are updated at each event. Gauges show the states of the nodes at
@@ -24,6 +25,8 @@ type Meter struct {
 	name   string
 	every  time.Duration
 	tables [families]table
+
+	scraper *scrape.Scraper
 
 	ticks []time.Duration // at equal distances, except the last
 	due   time.Duration
@@ -63,7 +66,7 @@ func Watch(r *scenarios.Run, every time.Duration) *Meter {
 	}
 	m := &Meter{
 		run: r, record: record.New(record.Options{Events: 1, Latest: true}), name: telemetry.Describe(r).Name, every: every, nodes: map[string]*node{}, calls: map[uint64]bool{}, serving: map[uint64]request{},
-		errors: map[string]bool{},
+		errors: map[string]bool{}, scraper: scrape.New(r, every),
 	}
 	for i := range m.tables {
 		m.tables[i] = table{family: &Catalog[i], series: map[labelValues]*series{}}
@@ -96,13 +99,18 @@ func (m *Meter) observe(family int, d time.Duration, labels ...string) {
 
 // node returns the state of a node. Nodes can be added at any time.
 func (m *Meter) node(name string) *node {
-	n := m.nodes[name]
-	if n == nil {
-		n = &node{Node: m.run.World.Lookup(name), index: len(m.order)}
-		m.nodes[name] = n
-		m.order = append(m.order, n)
+	if m.nodes[name] == nil {
+		m.addNodes()
 	}
-	return n
+	return m.nodes[name]
+}
+
+// addNodes adds the new nodes of the world. The record has them in the same order.
+func (m *Meter) addNodes() {
+	for _, added := range m.run.World.Nodes()[len(m.order):] {
+		n := &node{Node: added, index: len(m.order)}
+		m.nodes[n.Name()], m.order = n, append(m.order, n)
+	}
 }
 
 var _ sim.Observer = (*Meter)(nil)
@@ -114,6 +122,7 @@ func (m *Meter) Event(e *sim.Event) {
 		m.due += m.every
 	}
 	m.now = e.At
+	m.scraper.Event(e)
 	switch e.Kind {
 	case sim.KindSpan:
 		if _, ok := m.record.Operation(e.Number); ok {
@@ -192,6 +201,7 @@ func (m *Meter) countMessage(e *sim.Event) {
 				failure = m.errorType(err.Error())
 			}
 			m.observe(requestDuration, e.At-r.at, r.node, r.method, failure)
+			m.scraper.Served(r.node, r.method, failure != "", e.At-r.at)
 			delete(m.serving, e.Call)
 		}
 		if e.Call != 0 && !e.Answer {

@@ -15,9 +15,12 @@ import (
 func (m *Meter) WriteTo(out io.Writer) (int64, error) {
 	run := m.Describe()
 	w := &writer{out: bufio.NewWriter(out)}
-	for _, at := range m.ticks {
+	date := func(at time.Duration) string {
 		wall := run.Wall(at).UnixMilli()
-		w.times = append(w.times, strconv.FormatInt(wall/1000, 10)+"."+strconv.FormatInt(1000+wall%1000, 10)[1:])
+		return strconv.FormatInt(wall/1000, 10) + "." + strconv.FormatInt(1000+wall%1000, 10)[1:]
+	}
+	for _, at := range m.ticks {
+		w.times = append(w.times, date(at))
 	}
 	label := `run="` + escape.Replace(m.name) + `"`
 	for i := range m.tables {
@@ -28,6 +31,7 @@ func (m *Meter) WriteTo(out io.Writer) (int64, error) {
 			}
 		}
 	}
+	w.programs(m.scraper.Programs(), label, date)
 	w.text("# EOF\n")
 	if err := w.out.Flush(); w.err == nil {
 		w.err = err

@@ -12,13 +12,16 @@ import (
 // tick reads all gauges and stores the values of all series. The number is that of the last event until then.
 func (m *Meter) tick(at time.Duration, event uint64) {
 	m.tables[events].get().now[0] = float64(event)
+	m.addNodes()
 	open := 0
 	for _, n := range m.order {
 		open += n.open
 		if _, s := m.record.State(n.index, event); s != nil {
 			m.sample(n, s, at)
+			m.scraper.Look(n.Node, s, n.cpuTime(s, at))
 		}
 	}
+	m.scraper.Scrape()
 	m.set(operationsInFlight, float64(open))
 	m.roles()
 	m.faults()
