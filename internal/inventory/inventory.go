@@ -92,11 +92,14 @@ type Instrumented interface {
 	WatchPages(see func(Page)) time.Duration
 }
 
+// Monitor is the name of the node that scrapes programs. It is no target itself.
+const Monitor = "scraper"
+
 // Page is the result of one scrape.
 type Page struct {
 	Node string
 	At   time.Duration // when the scrape began, a multiple of the interval
 	Boot int           // the incarnation of the node
-	Text []byte        // in Prometheus' text format
+	Text string        // in Prometheus' text format
 	Err  error
 }

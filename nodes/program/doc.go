@@ -27,6 +27,9 @@
 // Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
 // "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
 //
+// With metrics: GET :8080/metrics, a node scrapes each server every second, for orrery alerts and --metrics. The long form is
+// metrics: {request: "GET :8080/metrics", every: 15s}. With several programs, request can map their names to requests.
+//
 // A panic that net/http recovers and logs ends the run as violated, unless the file has panics: allow.
 //
 // Without http, users or client, the servers run without clients.

@@ -21,7 +21,9 @@ type parser struct {
 
 func (r *parser) fail(n *yaml.Node, format string, args ...any) { r.Fail(n, format, args...) }
 
-var fieldNames = slices.Concat(deploy.FieldNames, []string{"ready", "http", "users", "client", "maelstrom", "stubs", "prints", "panics"})
+var fieldNames = slices.Concat(deploy.FieldNames, []string{
+	"ready", "http", "users", "client", "maelstrom", "stubs", "prints", "panics", "metrics",
+})
 
 // read reads all fields, and builds the programs if they are correct.
 func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
@@ -46,6 +48,8 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 			r.readPanics(n)
 		case "client":
 			r.readDriver(n, s)
+		case "metrics":
+			r.readMetrics(n)
 		case "prints":
 			r.readPrints(n)
 		case "maelstrom":

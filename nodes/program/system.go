@@ -63,6 +63,7 @@ type deployment struct {
 	users   []journey           // instead of http and refused
 	routes  []*route            // of the stubs
 	prints  []printed
+	scrapes *scrapes // or nil
 
 	allowsPanics bool // of handlers
 
@@ -73,6 +74,7 @@ type deployment struct {
 // state is what the clients of a run share.
 type state struct {
 	*deploy.Running
+	monitor
 	ready   bool
 	stubs   *stubState
 	clients map[string]*client // that run a program
@@ -117,6 +119,7 @@ func (d *deployment) place(c *scenarios.Cluster) {
 	}
 	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = network })
 	all.stubs = d.placeStubs(c)
+	all.placeMonitor(c, d.scrapes)
 }
 
 const notFound = 404

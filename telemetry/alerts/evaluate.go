@@ -90,7 +90,7 @@ func (r *Rules) newEvaluation(ctx context.Context, m *metrics.Meter, begin time.
 		e.groups = append(e.groups, chosen)
 	}
 	var quiet *calm
-	if e.length > 0 || m.Scraper().Longest() > e.every { // or else the rules would begin before the first scrape of programs
+	if e.length > 0 || m.Scraper().HasPrograms() { // or else the rules would begin before the first scrape of programs
 		var err error
 		quiet, err = r.findCalm(ctx, m, seen, e.begin)
 		e.hasPast, e.problems = err == nil, append(e.problems, err)

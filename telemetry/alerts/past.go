@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -126,7 +127,9 @@ func (s *store) load(seen []*scrape.Series, begin, end time.Duration, c *calm, l
 			l, ok := c.level(from)
 			if key := identity(from).String(); ok {
 				if levels[key] = l; !inRun[key] { // such as that of a server that a fault stops at once
-					all = append(all, &scrape.Series{Name: from.Name, Labels: from.Labels, Counter: from.Counter, Every: from.Every, First: from.First})
+					ended := *from
+					ended.Points = nil
+					all = append(all, &ended)
 				}
 			}
 		}
@@ -141,7 +144,7 @@ func (s *store) load(seen []*scrape.Series, begin, end time.Duration, c *calm, l
 		if calm {
 			to.past = l.precede(from, points, first, length)
 		}
-		if to.fill(points, first, end, from.Every); len(to.samples) > 0 || to.past != nil {
+		if to.fill(points, first, min(end, cmp.Or(from.Last, end)), from.Every); len(to.samples) > 0 || to.past != nil {
 			s.names[from.Name] = append(s.names[from.Name], to)
 		}
 	}

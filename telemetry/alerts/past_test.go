@@ -5,6 +5,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -33,7 +34,7 @@ type simulated struct {
 // simulate runs the text of a scenario, and scrapes it at an interval.
 func simulate(t testing.TB, text string, every time.Duration) simulated {
 	t.Helper()
-	s, err := nodes.All.Load(tempFile(t, "scenario: test\n"+text))
+	s, err := slices.Concat(nodes.All, nodes.Local).Load(tempFile(t, "scenario: test\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,7 +1,6 @@
 package scrape
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"maps"
@@ -49,7 +48,7 @@ func (p *programs) add(page inventory.Page) {
 
 func (p *programs) parse(page inventory.Page) error {
 	parser := expfmt.NewTextParser(model.LegacyValidation)
-	families, err := parser.TextToMetricFamilies(bytes.NewReader(page.Text))
+	families, err := parser.TextToMetricFamilies(strings.NewReader(page.Text))
 	if err != nil {
 		return err
 	}
@@ -76,7 +75,7 @@ func (p *programs) parse(page inventory.Page) error {
 var targetLabels = []string{"job", "instance", "node", "run"}
 
 func (p *programs) newSeries(m model.Metric, kind string) *Series {
-	s := &Series{Name: string(m[model.MetricNameLabel]), Labels: map[string]string{}, Every: p.every, First: p.every, Lazy: true}
+	s := &Series{Name: string(m[model.MetricNameLabel]), Labels: map[string]string{}, Every: p.every, Lazy: true}
 	distribution := kind == "HISTOGRAM" || kind == "SUMMARY"
 	s.Counter = kind == "COUNTER" || distribution && m[model.QuantileLabel] == "" || kind == "UNTYPED" && strings.HasSuffix(s.Name, "_total")
 	for name, value := range m { // order-free: into a map
@@ -125,13 +124,14 @@ func (s *Scraper) readPrograms(r *Result) {
 	p := &s.programs
 	e := r.exporter(p.every, nil)
 	e.open = func(label string) bool { return !slices.Contains(targetLabels, label) && r.extra[label] == "" }
-	copied := func(to, from *Series) {
-		if to != nil {
-			to.Points, to.Every, to.First, to.Lazy = from.Points, p.every, p.every, from.Lazy
+	copied := func(to, from *Series, node string) {
+		if scrapes := p.up[node].Points; to != nil {
+			to.Points, to.Every, to.Lazy, to.First, to.Last = from.Points, p.every, from.Lazy, scrapes[0].At, scrapes[len(scrapes)-1].At
 		}
 	}
+	target := func(node string) []string { return s.labels(r, s.target(node), s.jobs(s.target(node))[0]) }
 	for _, node := range slices.Sorted(maps.Keys(p.up)) {
-		copied(r.metrics["up"].series("up", false, s.labels(r, s.target(node), s.about.Resource(node).Service)), p.up[node])
+		copied(r.metrics["up"].series("up", false, target(node)), p.up[node], node)
 	}
 	for _, key := range p.keys() {
 		if m := r.metrics[key.name]; m == nil || m.exporter != e {
@@ -143,6 +143,6 @@ func (s *Scraper) readPrograms(r *Result) {
 		for _, name := range slices.Sorted(maps.Keys(from.Labels)) {
 			labels = append(labels, name, from.Labels[name])
 		}
-		copied(e.series(key.name, from.Counter, labels, s.labels(r, s.target(key.node), s.about.Resource(key.node).Service)), from)
+		copied(e.series(key.name, from.Counter, labels, target(key.node)), from, key.node)
 	}
 }

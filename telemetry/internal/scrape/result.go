@@ -16,6 +16,7 @@ type Series struct {
 	Every   time.Duration // between two scrapes
 	Points  []Point
 	First   time.Duration // of the scrapes of its target
+	Last    time.Duration // of those that have ended; 0 if they go on to the end of the run
 	Lazy    bool          // a counter that appears with its first increase
 }
 

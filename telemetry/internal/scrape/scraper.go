@@ -83,6 +83,9 @@ func New(r *scenarios.Run, every time.Duration) *Scraper {
 // Run returns the run that is scraped.
 func (s *Scraper) Run() *scenarios.Run { return s.run }
 
+// HasPrograms reports whether programs are scraped, too.
+func (s *Scraper) HasPrograms() bool { return s.programs.every > 0 }
+
 // Longest returns the longest time between two scrapes of a target.
 func (s *Scraper) Longest() time.Duration { return max(s.every, s.programs.every) }
 
@@ -92,7 +95,7 @@ func (s *Scraper) Event(e *sim.Event) {
 	case sim.KindCut, sim.KindMend:
 		s.cuts[[2]string{e.Node, e.Peer}] = e.Arg > 0
 	case sim.KindBoot:
-		if n := s.run.World.Lookup(e.Node); !n.Client() {
+		if n := s.run.World.Lookup(e.Node); !n.Client() && (s.programs.every == 0 || e.Node != inventory.Monitor) {
 			t := s.target(e.Node)
 			t.cpuBefore, _ = n.CPUTime()
 			t.booted = e.At
@@ -115,6 +118,9 @@ func (s *Scraper) Look(n *sim.Node, state *record.State, cpu time.Duration) {
 		if !slices.Contains(s.clients, n.Name()) && len(s.clients) < mostClients {
 			s.clients = append(s.clients, n.Name())
 		}
+		return
+	}
+	if s.programs.every > 0 && n.Name() == inventory.Monitor {
 		return
 	}
 	t := s.target(n.Name())

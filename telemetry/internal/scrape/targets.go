@@ -44,6 +44,8 @@ func (s *Scraper) jobs(t *target) []string {
 		return []string{"kubelet"}
 	case s.clusters != nil && s.clusters[0].ControlPlane == t.name:
 		return []string{"apiserver", "kube-controller-manager", "kube-scheduler"}
+	case s.programs.every > 0: // the kind of the program
+		return []string{cmp.Or(s.run.World.Lookup(t.name).Label("app"), s.about.Resource(t.name).Service)}
 	}
 	return []string{s.about.Resource(t.name).Service}
 }
