@@ -33,6 +33,9 @@ type requestKey struct {
 
 // Served counts a request that a node has answered.
 func (s *Scraper) Served(node, method string, failed bool, took time.Duration) {
+	if method == "connection" { // the handshake of TCP, which no program counts
+		return
+	}
 	boot := s.run.World.Lookup(node).Incarnation()
 	s.requests.add(requestKey{node, method, failed, boot}, s.ticks, requestBuckets, took)
 }
