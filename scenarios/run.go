@@ -71,6 +71,7 @@ func (o *Options) settings(s *Scenario) Values {
 			knobs[name] = value
 		}
 	}
+	o.countFromOne(s, knobs)
 	return knobs
 }
 
@@ -211,7 +212,7 @@ func place(s *Scenario, o Options, values Values) (*Run, []problem) {
 	r := &Run{Scenario: s, Options: o, World: w}
 	r.Cluster = &Cluster{Values: values, system: s.System, world: w, servers: s.System.serverNames(s.Nodes, values), mutant: o.mutant(s)}
 	s.System.Place(r.Cluster)
-	r.Workload = workload.Start(w, s.Workload, s.System.kind(s.Workload.Kind), s.Run+s.Settle, r.connect)
+	r.Workload = workload.Start(w, s.Workload, r.kind(), s.Run+s.Settle, r.connect)
 	r.Cluster.load = r.Workload.Surge
 	r.startStalls()
 	return r, r.label()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/orrery-sim/orrery/internal/firstnode"
 	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -20,6 +21,9 @@ func (r *Run) Saved() *Scenario {
 	maps.DeleteFunc(s.Knobs, func(name, value string) bool { return own[name] == value })
 	if s.System.hasStalls() { // also if it is the default: see defaultStalls
 		s.Knobs[stalls.Knob] = r.Cluster.Values[stalls.Knob]
+	}
+	if s.System.hasFirstNode() {
+		s.Knobs[firstnode.Knob] = r.Cluster.Values[firstnode.Knob]
 	}
 	s.fixed, s.drawn, s.moved = nil, nil, 0
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm

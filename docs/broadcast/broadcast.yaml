@@ -4,5 +4,5 @@ program: ./docs/broadcast
 replicas: 5
 env: {RETRY: "no"}
 maelstrom: broadcast
-faults: ["at 3s for 3s: partition n1 n2 | n3 n4 n5"]
+faults: ["at 3s for 3s: partition n0 n1 | n2 n3 n4"]
 run: 10s

@@ -101,7 +101,7 @@
 //	maelstrom: broadcast
 //
 // The workloads are echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, txn-list-append
-// and txn-rw-register. Package nodes/program/maelstrom has the details.
+// and txn-rw-register. The nodes are n0, n1, ..., unless the file names nodes and not n0. Package nodes/program/maelstrom has the details.
 //
 // # Other languages
 //

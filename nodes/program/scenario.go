@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/deploy"
+	"github.com/orrery-sim/orrery/internal/firstnode"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -115,6 +116,10 @@ func (r *parser) readMaelstrom(n *yaml.Node, s *scenarios.System) {
 		return
 	}
 	r.maelstrom.Extend(s)
+	s.Knobs = append(s.Knobs, scenarios.Knob{
+		Name: firstnode.Knob, Default: firstnode.Zero, Choices: []string{firstnode.Zero, firstnode.One}, Help: firstnode.Help, Hidden: true,
+	})
+	s.Names = func(nodes int, v scenarios.Values) []string { return firstnode.Names(nodes, v[firstnode.Knob]) }
 }
 
 func (r *parser) text(n *yaml.Node, field, expected string) string {

@@ -95,7 +95,7 @@ func TestMaelstrom(t *testing.T) {
 	}
 	// No compiler changes this program, so its run is the same on every machine. To compare with another processor:
 	// GOARCH=arm64 go test -exec qemu-aarch64 -run TestMaelstrom ./nodes/program
-	if want := "f975ed3cccb5e30e"; report.Hash != want {
+	if want := "e5d8bd2094677025"; report.Hash != want {
 		t.Errorf("the hash is %s, want %s", report.Hash, want)
 	}
 }

@@ -237,7 +237,7 @@ func (l *log) learn(op checker.Operation) *scenarios.Result {
 	switch {
 	case op.Outcome != checker.OutcomeOK:
 	case op.Op == "list_committed_offsets":
-		if isNumber && offset > l.committed {
+		if isNumber && offset > l.committed+1 { // Maelstrom lets a consumer begin at the next offset, which is 0 at first
 			return new(violated(op, "the committed offset of %s is %d, but no client has committed more than %d", op.Key, offset, l.committed))
 		}
 	case op.Op == "send":

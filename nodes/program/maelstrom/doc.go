@@ -6,7 +6,8 @@
 //	{"src": "n2", "dest": "c1", "body": {"type": "echo_ok", "in_reply_to": 1, "echo": "hello"}}
 //
 // At each start, a program first gets the message init, with its name and the names of all nodes. For the workload
-// broadcast, the message topology follows. All other messages wait until the program has answered these.
+// broadcast, the message topology follows. Requests of clients wait until the program has answered these.
+// Answers must fit Maelstrom's schemas, and can come from any node.
 //
 // A message between programs is lost if a fault separates them. Clients always reach the programs, as in
 // Maelstrom. Programs can also send messages to the services lin-kv, seq-kv, lww-kv and lin-tso.

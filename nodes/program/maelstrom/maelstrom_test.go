@@ -122,7 +122,7 @@ func serveSet(s *server, m message, reply func(map[string]any)) {
 		send([]any{element})
 		reply(map[string]any{})
 	case "read":
-		reply(map[string]any{"messages": list(), "value": list()})
+		reply(map[string]any{s.network.workload.rpcs[1].output: list()})
 	case "gossip":
 		var elements []json.RawMessage
 		if err := json.Unmarshal(m.Body["elements"], &elements); err != nil {
@@ -178,7 +178,8 @@ func serveEcho(s *server, m message, reply func(map[string]any)) {
 	if s.bug == "constant" {
 		answer = map[string]any{"echo": 1, "id": 1}
 	}
-	reply(answer)
+	field := s.network.workload.rpcs[0].output
+	reply(map[string]any{field: answer[field]})
 }
 
 // serveStore passes requests to a service.
@@ -226,7 +227,10 @@ func serveCentral(s *server, m message, reply func(map[string]any)) {
 		const most = 5
 		found := map[string]any{}
 		for key, from := range offsets { // order-free: into a map
-			if all := log(key); from < len(all) {
+			if s.bug == "first key" {
+				first := slices.Min(slices.Collect(maps.Keys(offsets)))
+				found[key] = log(first)[min(offsets[first], len(log(first))):]
+			} else if all := log(key); from < len(all) {
 				found[key] = all[from:min(from+most, len(all))]
 			}
 		}
@@ -311,6 +315,7 @@ func TestWorkloads(t *testing.T) {
 		{"g-counter", "no cas", serveCounter, ", but the additions make "},
 		{"pn-counter", "no cas", serveCounter, "additions make "},
 		{"kafka", "local", serveCentral, "logs: "},
+		{"kafka", "first key", serveCentral, "logs: "},
 		{"txn-list-append", "local", serveCentral, "isolated: "},
 		{"txn-rw-register", "", serveCentral, ""},
 		{"lin-kv", "seq-kv", serveStore, "linearizable: "},
@@ -330,6 +335,9 @@ func TestProtocol(t *testing.T) {
 		{"got a message", `protocol: n`},
 		{"got a message", `printed "got a message": expected a message, which is a JSON object with src, dest and body; print logs to the standard error`},
 		{`{"src":"n1","dest":"n9","body":{}}`, `sent a message to "n9", which does not exist`},
+		{`{"src":"n1","dest":"n0","body":{}}`, `set the knob first-node to n0`},
+		{`{"src":"me","dest":"n2","body":{}}`, `sent a message from "me", which does not exist`},
+		{`{"dest":"n2","body":{}}`, `a JSON object with src, dest and body`},
 		{`{"src":"n1","dest":"linkv","body":{}}`, `did you mean "lin-kv"?`},
 	} {
 		report := execute(t, "echo", "", 1, func(s *server, _ message, _ func(map[string]any)) { s.Print(s.p, c.line) })
@@ -338,7 +346,7 @@ func TestProtocol(t *testing.T) {
 		}
 	}
 	refuses := func(s *server, _ message, _ func(map[string]any)) {
-		s.Print(s.p, `{"dest":"c0","body":{"type":"error","code":13}}`)
+		s.Print(s.p, `{"src":"n1","dest":"c0","body":{"type":"error","code":13}}`)
 	}
 	if report := execute(t, "echo", "", 1, refuses); !strings.Contains(report.Reason, "cannot start: it answered {") {
 		t.Errorf("an error instead of init_ok: %s", report.Reason)
@@ -438,5 +446,8 @@ func TestCommitDuringList(t *testing.T) {
 	}
 	if got := judgeLogs([]checker.Operation{list}); got.Verdict == checker.OK {
 		t.Error("an offset that no client has committed is accepted")
+	}
+	if list.Output = checker.Int(0); judgeLogs([]checker.Operation{list}).Verdict != checker.OK {
+		t.Error("the offset 0 is refused before the first commit")
 	}
 }

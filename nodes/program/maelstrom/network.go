@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
+	"github.com/orrery-sim/orrery/internal/firstnode"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -99,6 +101,8 @@ type Network struct {
 	asked    map[string]int // number of requests that each client has sent
 	sessions int            // number of clients that have connected
 	between  int            // number of messages between programs, and to services
+
+	open map[request]sim.Message // requests of clients without an answer, which any node can give
 }
 
 // Node is a program in the network.
@@ -106,9 +110,9 @@ type Node struct {
 	network *Network
 	name    string
 	deliver func(line string)
-	started bool
-	held    []packet                // messages that arrived before it has started
-	open    map[request]sim.Message // requests of clients that it has not answered
+	awaited string        // the type of the answer that the host waits for, or "" once the program has started
+	speaks  bool          // the program has printed a message, so it knows its name
+	held    []sim.Message // messages that arrived too early
 }
 
 type request struct {
@@ -119,10 +123,23 @@ type request struct {
 // Join connects the program that boots on the node of p. The function deliver puts a line into its standard
 // input.
 func (n *Network) Join(p *sim.Proc, deliver func(line string)) *Node {
-	node := &Node{network: n, name: p.Node().Name(), deliver: deliver, open: map[request]sim.Message{}}
+	node := &Node{network: n, name: p.Node().Name(), deliver: deliver, awaited: "init_ok"}
 	p.Handle(node.receive)
 	node.sendFromHost(map[string]any{"type": "init", "msg_id": 1, "node_id": node.name, "node_ids": n.Servers()})
+	p.Go("init", node.awaitStart)
 	return node
+}
+
+// awaitStart fails after the 10 s that Maelstrom's db.clj waits. It counts in steps, so that a pause of the node is only one.
+func (n *Node) awaitStart(p *sim.Proc) {
+	const patience, step = 10 * time.Second, 500 * time.Millisecond
+	for waited := time.Duration(0); n.awaited != ""; waited += step {
+		if waited == patience {
+			p.Fail(Protocol, "%s has not answered with %s after %v", n.name, n.awaited, patience)
+			return
+		}
+		p.Sleep(step)
+	}
 }
 
 func (n *Node) sendFromHost(body map[string]any) { n.deliver(encode(host, n.name, body).line) }
@@ -134,33 +151,45 @@ func (n *Node) receive(_ *sim.Proc, m sim.Message) {
 		if err != nil {
 			panic(fmt.Sprintf("maelstrom: %v", err)) // a client has written it
 		}
-		n.open[request{asked.Src, asked.Body.number("msg_id")}] = m
+		n.network.open[request{asked.Src, asked.Body.number("msg_id")}] = m
 	}
-	if n.started {
-		n.deliver(line.line)
-	} else {
-		n.held = append(n.held, line)
-	}
+	n.held = append(n.held, m)
+	n.release()
+}
+
+// release delivers the messages for which the program is ready. Clients wait until it has started. Others wait only for its first
+// message, because its handler of init can ask a service or another node.
+func (n *Node) release() {
+	n.held = slices.DeleteFunc(n.held, func(m sim.Message) bool {
+		ready := n.awaited == "" || n.speaks && !m.IsCall()
+		if ready {
+			n.deliver(m.Body.(packet).line)
+		}
+		return ready
+	})
 }
 
 // Print sends a line that the program has written to its standard output.
 func (n *Node) Print(p *sim.Proc, line string) {
 	p.Chance(Protocol)
 	m, err := packet{line}.parse()
-	if err != nil || m.Dest == "" || m.Body == nil {
-		const most = 80
-		if len(line) > most {
-			line = line[:most] + ".."
-		}
-		p.Fail(Protocol, "%s printed %q: expected a message, which is a JSON object with src, dest and body; print logs to the standard error", n.name, line)
+	if err != nil || m.Src == "" || m.Dest == "" || m.Body == nil {
+		const expected = "a message, which is a JSON object with src, dest and body; print logs to the standard error"
+		p.Fail(Protocol, "%s printed %q: expected %s", n.name, clip(line), expected)
 		return
 	}
+	if m.Src != host && p.World().Lookup(m.Src) == nil && services[m.Src] == nil {
+		p.Fail(Protocol, "%s sent a message from %q, which does not exist", n.name, m.Src)
+		return
+	}
+	n.speaks = true
+	defer n.release()
 	to, world := p.World().Lookup(m.Dest), p.World()
 	switch {
 	case m.Dest == host && m.Body.text("type") == "error":
 		p.Fail(Protocol, "%s cannot start: it answered %s", n.name, line)
 	case m.Dest == host:
-		n.start(m.Body)
+		n.start(p, m.Body)
 	case to == nil && services[m.Dest] != nil:
 		world.Node(m.Dest, services[m.Dest]) // when it is first needed
 		fallthrough
@@ -169,31 +198,48 @@ func (n *Node) Print(p *sim.Proc, line string) {
 		p.Send(m.Dest, packet{line})
 	case to != nil:
 		id := request{m.Dest, m.Body.number("in_reply_to")}
-		if asked, ok := n.open[id]; ok { // otherwise it has an answer, or the program has restarted since
-			delete(n.open, id)
+		if asked, ok := n.network.open[id]; ok { // otherwise it has an answer, or the client has given up
+			delete(n.network.open, id)
 			p.Reply(asked, packet{line}, nil)
 		}
+	case m.Dest == firstnode.Zero:
+		const hint = "in this run they begin at n1. To begin at n0 as in Maelstrom, name n0 in the file or set the knob first-node to n0"
+		p.Fail(Protocol, "%s sent a message to n0, which is not one of the servers: %s", n.name, hint)
 	default:
 		known := slices.Concat(n.network.Servers(), serviceNames)
 		p.Fail(Protocol, "%s sent a message to %q, which does not exist%s", n.name, m.Dest, suggest.Hint(m.Dest, known))
 	}
 }
 
-// start continues after an answer to the host: with the topology if the workload has one, then with all
-// messages that have waited.
-func (n *Node) start(answer fields) {
-	if answer.text("type") == "init_ok" && n.network.workload.topology {
+// clip shortens a line for an error.
+func clip(line string) string {
+	const most = 200
+	if len(line) > most {
+		return strings.ToValidUTF8(line[:most], "") + ".."
+	}
+	return line
+}
+
+// start continues after an answer to the host: with the topology, if the workload has one.
+// Like Maelstrom, it ignores answers to other requests.
+func (n *Node) start(p *sim.Proc, answer fields) {
+	if n.awaited == "" || answer.number("in_reply_to") != map[string]int{"init_ok": 1, "topology_ok": 2}[n.awaited] {
+		return
+	}
+	if kind := answer.text("type"); kind != n.awaited {
+		p.Fail(Protocol, "%s answered %s with the type %q: expected %q", n.name, strings.TrimSuffix(n.awaited, "_ok"), kind, n.awaited)
+		return
+	}
+	if n.awaited == "init_ok" && n.network.workload.topology {
+		n.awaited = "topology_ok"
 		n.sendFromHost(map[string]any{"type": "topology", "msg_id": 2, "topology": grid(n.network.Servers())})
 		return
 	}
-	n.started = true
-	for _, line := range n.held {
-		n.deliver(line.line)
-	}
-	n.held = nil
+	n.awaited = ""
 }
 
-// grid returns the neighbors of each node in a square that has as many columns as rows, or one more.
+// grid returns the neighbors of each node in a square that has as many columns as rows, or one more. Their order is
+// that of grid-topology in Maelstrom.
 func grid(nodes []string) map[string][]string {
 	columns := 1
 	for columns*columns < len(nodes) {
@@ -205,7 +251,7 @@ func grid(nodes []string) map[string][]string {
 		for _, other := range []struct {
 			at     int
 			exists bool
-		}{{i - columns, true}, {i - 1, i%columns > 0}, {i + 1, (i+1)%columns > 0}, {i + columns, true}} {
+		}{{i + columns, true}, {i - columns, true}, {i + 1, (i+1)%columns > 0}, {i - 1, i%columns > 0}} {
 			if other.exists && other.at >= 0 && other.at < len(nodes) {
 				neighbors[name] = append(neighbors[name], nodes[other.at])
 			}

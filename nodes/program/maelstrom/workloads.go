@@ -3,6 +3,7 @@ package maelstrom
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,6 +35,7 @@ type rpc struct {
 	key       string // field with the key
 	input     string // field with the input, or two fields if the input is a list of two
 	output    string // field of the answer with the output
+	form      form   // of the output
 	byKey     bool   // input and output are in an object, by key
 }
 
@@ -45,58 +47,60 @@ var Workloads = []Workload{
 	{
 		Name: "echo", Help: "nodes send back what they get", servers: true,
 		kind: workload.Kind{Next: func(c *workload.Client) workload.Op {
-			return workload.Op{Name: "echo", Key: c.Key(), Input: c.Unique()}
+			return workload.Op{Name: "echo", Key: c.Key(), Input: checker.String("Please echo " + c.Unique().String())}
 		}},
-		rpcs: []rpc{{operation: "echo", input: "echo", output: "echo"}}, checks: []scenarios.Check{echoes},
+		rpcs: []rpc{{operation: "echo", input: "echo", output: "echo", form: anything}}, checks: []scenarios.Check{echoes},
 	},
 	{
 		Name: "unique-ids", Help: "nodes generate IDs that differ from all others", servers: true,
 		kind: workload.Kind{Next: func(c *workload.Client) workload.Op { return workload.Op{Name: "generate", Key: c.Key()} }},
-		rpcs: []rpc{{operation: "generate", output: "id"}}, checks: []scenarios.Check{uniqueIDs},
+		rpcs: []rpc{{operation: "generate", output: "id", form: anything}}, checks: []scenarios.Check{uniqueIDs},
 	},
 	{
 		Name: "broadcast", Help: "each message reaches all nodes", servers: true, topology: true,
 		kind: workload.Kind{Next: readsOr("broadcast", (*workload.Client).Unique), Last: "read", Quiet: quiet},
-		rpcs: []rpc{{operation: "broadcast", input: "message"}, {operation: "read", output: "messages"}}, checks: []scenarios.Check{complete},
+		rpcs: []rpc{{operation: "broadcast", input: "message"}, {operation: "read", output: "messages", form: list}}, checks: []scenarios.Check{complete},
 	},
 	{
 		Name: "g-set", Help: "all nodes add to one set", servers: true,
 		kind: workload.Kind{Next: readsOr("add", (*workload.Client).Unique), Last: "read", Quiet: quiet},
-		rpcs: []rpc{{operation: "add", input: "element"}, {operation: "read", output: "value"}}, checks: []scenarios.Check{complete},
+		rpcs: []rpc{{operation: "add", input: "element"}, {operation: "read", output: "value", form: list}}, checks: []scenarios.Check{complete},
 	},
 	{
 		Name: "g-counter", Help: "all nodes add to one counter", servers: true,
 		kind: workload.Kind{Next: readsOr("add", func(c *workload.Client) checker.Value { return checker.Int(int64(c.Rand.IntN(5))) }), Last: "read", Quiet: quiet},
-		rpcs: []rpc{{operation: "add", input: "delta"}, {operation: "read", output: "value"}}, checks: []scenarios.Check{sum},
+		rpcs: []rpc{{operation: "add", input: "delta"}, {operation: "read", output: "value", form: integer}}, checks: []scenarios.Check{sum},
 	},
 	{
 		Name: "pn-counter", Help: "all nodes add to one counter, and subtract from it", servers: true,
 		kind: workload.Kind{Next: readsOr("add", func(c *workload.Client) checker.Value { return checker.Int(int64(c.Rand.IntN(11) - 5)) }), Last: "read", Quiet: quiet},
-		rpcs: []rpc{{operation: "add", input: "delta"}, {operation: "read", output: "value"}}, checks: []scenarios.Check{sum},
+		rpcs: []rpc{{operation: "add", input: "delta"}, {operation: "read", output: "value", form: integer}}, checks: []scenarios.Check{sum},
 	},
 	{
 		Name: "lin-kv", Help: "a linearizable key-value store",
-		kind: *workload.Find("cas-register"),
+		kind: casRegister(),
 		rpcs: []rpc{
-			{operation: "read", key: "key", output: "value"}, {operation: "write", key: "key", input: "value"}, {operation: "cas", key: "key", input: "from to"},
+			{operation: "read", key: "key", output: "value", form: anything}, {operation: "write", key: "key", input: "value"}, {operation: "cas", key: "key", input: "from to"},
 		},
 	},
 	{
 		Name: "kafka", Help: "logs to which clients append, and from which they read in order",
 		kind: workload.Kind{Next: useLog, Last: "poll", Quiet: quiet},
 		rpcs: []rpc{
-			{operation: "send", key: "key", input: "msg", output: "offset"}, {operation: "poll", input: "offsets", output: "msgs", byKey: true},
-			{operation: "commit_offsets", input: "offsets", byKey: true}, {operation: "list_committed_offsets", output: "offsets", byKey: true},
+			{operation: "send", key: "key", input: "msg", output: "offset", form: integer}, {operation: "poll", input: "offsets", output: "msgs", form: messages, byKey: true},
+			{operation: "commit_offsets", input: "offsets", byKey: true}, {operation: "list_committed_offsets", output: "offsets", form: offsets, byKey: true},
 		},
 		checks: []scenarios.Check{logs},
 	},
 	{
 		Name: "txn-list-append", Help: "transactions that read lists and append to them",
-		kind: workload.Kind{Next: transaction("append")}, rpcs: []rpc{{operation: "txn", input: "txn", output: "txn"}}, checks: []scenarios.Check{isolated},
+		kind: workload.Kind{Next: transaction("append")},
+		rpcs: []rpc{{operation: "txn", input: "txn", output: "txn", form: transactionOf("append", list)}}, checks: []scenarios.Check{isolated},
 	},
 	{
 		Name: "txn-rw-register", Help: "transactions that read and write registers",
-		kind: workload.Kind{Next: transaction("w")}, rpcs: []rpc{{operation: "txn", input: "txn", output: "txn"}}, checks: []scenarios.Check{isolated},
+		kind: workload.Kind{Next: transaction("w")},
+		rpcs: []rpc{{operation: "txn", input: "txn", output: "txn", form: transactionOf("w", anything)}}, checks: []scenarios.Check{isolated},
 	},
 }
 
@@ -120,6 +124,20 @@ func readsOr(name string, input func(c *workload.Client) checker.Value) func(c *
 		}
 		return workload.Op{Name: name, Key: c.Key(), Input: input(c)}
 	}
+}
+
+// casRegister compares with 0 where the client knows no value, because Maelstrom sends only numbers. No client writes 0.
+func casRegister() workload.Kind {
+	kind := *workload.Find("cas-register")
+	next := kind.Next
+	kind.Next = func(c *workload.Client) workload.Op {
+		op := next(c)
+		if pair, _ := op.Input.Elems(); op.Name == "cas" && pair[0].IsNil() {
+			op.Input = checker.List(checker.Int(0), pair[1])
+		}
+		return op
+	}
+	return kind
 }
 
 // useLog sends a message, or polls from the place where the client's last poll ended.
@@ -178,6 +196,9 @@ func steps(transaction checker.Value, change func(i int, step []checker.Value)) 
 func (w *Workload) Spec(nodes int) workload.Spec {
 	spec := workload.Defaults
 	spec.Kind, spec.Clients, spec.Every = w.Name, nodes, 200*time.Millisecond
+	if spec.Timeout = 5 * time.Second; w.Name == "lin-kv" { // default-timeout in Maelstrom's client.clj, and its lin_kv.clj
+		spec.Timeout = time.Second
+	}
 	if w.servers {
 		spec.Keys = 1
 	}
@@ -209,14 +230,14 @@ func (w *Workload) Extend(s *scenarios.System) {
 			c.World().SetLink(p.Node().Name(), server, near)
 			c.World().SetLink(server, p.Node().Name(), near)
 		}
-		return &session{Network: n, client: p.Node().Name(), at: n.sessions}
+		return &session{Network: n, client: p.Node().Name(), at: n.sessions, offsets: map[string]map[string]any{}}
 	}
 	s.Measure = measure
 }
 
 // Start creates the network of a run.
 func (w *Workload) Start(c *scenarios.Cluster) *Network {
-	n := &Network{Cluster: c, workload: w, asked: map[string]int{}}
+	n := &Network{Cluster: c, workload: w, asked: map[string]int{}, open: map[request]sim.Message{}}
 	c.SetState(n)
 	return n
 }
@@ -227,6 +248,24 @@ type session struct {
 	client string
 	at     int
 	server string
+
+	offsets map[string]map[string]any // of kafka, by operation and key: what the client has sent last
+}
+
+// addKeys lets a request of kafka name all keys that the client has used, as apply-mop! in Maelstrom's kafka.clj does. The
+// operation is about one of them, and only this part of the answer is judged.
+func (s *session) addKeys(op workload.Op, body map[string]any) {
+	if own, ok := body["offsets"].(map[string]any); ok {
+		if s.offsets[op.Name] == nil {
+			s.offsets[op.Name] = map[string]any{}
+		}
+		maps.Copy(s.offsets[op.Name], own)
+		body["offsets"] = s.offsets[op.Name]
+	} else if own, ok := body["keys"].([]string); ok {
+		keys := slices.AppendSeq(own, maps.Keys(s.offsets["poll"])) // order-free: they are sorted
+		slices.Sort(keys)
+		body["keys"] = slices.Compact(keys)
+	}
 }
 
 // Server implements [workload.Attributed].
@@ -243,7 +282,9 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	}
 	s.asked[s.client]++
 	body := r.body(op)
+	s.addKeys(op, body)
 	body["type"], body["msg_id"] = op.Name, s.asked[s.client]
+	defer delete(s.open, request{s.client, s.asked[s.client]})
 	line, err := sim.Call[packet](p, s.server, encode(s.client, s.server, body), timeout)
 	if err != nil {
 		s.at++
@@ -257,7 +298,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		code := m.Body.number("code")
 		p.SetErr(fmt.Errorf("error code %v", code))
 		switch {
-		case code == keyDoesNotExist && op.Name == "read":
+		case code == keyDoesNotExist && op.Name == "read" && r.key != "":
 			return checker.Nil, checker.OutcomeOK
 		case code == preconditionFailed && op.Name == "cas":
 			return checker.Bool(false), checker.OutcomeOK
@@ -267,8 +308,13 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		return checker.Nil, checker.OutcomeUnknown
 	}
 	output, ok := r.answer(op, m.Body)
-	if !ok {
-		p.Fail(Protocol, "%s answered %s with %s: expected the field %q%s", s.server, op.Name, line.line, r.output, r.form())
+	expected := r.expected(m.Body)
+	if expected == "" && !ok {
+		expected = "the steps of the request, in their order"
+	}
+	if expected != "" {
+		p.Fail(Protocol, "%s answered %s with %s: expected %s", s.server, op.Name, clip(line.line), expected)
+		return checker.Nil, checker.OutcomeUnknown
 	}
 	return output, checker.OutcomeOK
 }
@@ -322,17 +368,6 @@ func (r *rpc) body(op workload.Op) map[string]any {
 	return body
 }
 
-// form describes the output that an operation needs.
-func (r *rpc) form() string {
-	switch {
-	case r.operation == "txn":
-		return ", with all steps of the transaction"
-	case r.byKey:
-		return ", an object by key"
-	}
-	return ""
-}
-
 // answer returns the output in an answer.
 func (r *rpc) answer(op workload.Op, body fields) (output checker.Value, ok bool) {
 	if r.output == "" {
@@ -360,10 +395,16 @@ func (r *rpc) answer(op workload.Op, body fields) (output checker.Value, ok bool
 		return checker.Nil, false
 	}
 	return steps(op.Input, func(i int, s []checker.Value) {
-		if step, isStep := done[i].([]any); isStep && len(step) == len(s) {
+		if step, isStep := done[i].([]any); isStep && len(step) == len(s) && isSameStep(step, s) {
 			s[2] = valueOf(step[2])
 		} else {
 			ok = false
 		}
 	}), ok
+}
+
+// isSameStep reports whether a step of an answer has the verb and the key of a step of the request.
+func isSameStep(done []any, asked []checker.Value) bool {
+	key, _ := asked[1].Text()
+	return done[0] == jsonOf(asked[0]) && done[1] == json.Number(strconv.Itoa(id(key)))
 }
