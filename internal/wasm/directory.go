@@ -75,6 +75,8 @@ func (g *guest) find(name string) file {
 	switch name {
 	case "dev/null", "dev/zero", "dev/random", "dev/urandom":
 		return &device{name: name}
+	case assertionsDevice:
+		return &assertions{device: device{name: "dev/null"}}
 	case "dev/stdin", "dev/stdout", "dev/stderr":
 		return g.files[uint32(slices.Index([]string{"dev/stdin", "dev/stdout", "dev/stderr"}, name))]
 	}

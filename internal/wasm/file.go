@@ -199,6 +199,9 @@ func (g *guest) checkLength(n int64) {
 }
 
 func (g *guest) truncate(opened file, size int64) errno {
+	if _, ok := opened.(*assertions); ok { // older versions of the SDK empty their file first
+		return 0
+	}
 	f, ok := opened.(*diskFile)
 	if !ok || !f.writable() || size < 0 {
 		return eInval

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +53,7 @@ type guest struct {
 	clock   time.Duration // its last reading of the monotonic clock
 	signals *signals
 	stalls  staller
+	asserts bool // see Program
 
 	stdout, stderr *output
 	last           []string // lines that the program has printed, or the first ones of its crash
@@ -270,7 +272,7 @@ func (g *guest) procExit(a []uint64) errno { panic(sys.NewExitError(uint32(a[0])
 func (g *guest) args() []string { return append([]string{g.p.Node().Name()}, g.options.Args...) }
 
 func (g *guest) env() []string {
-	env := append([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=/"}, g.options.Env...)
+	env := slices.Concat([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=/"}, g.assertionsEnv(), g.options.Env)
 	if g.options.Memory != 0 { // Go takes the first value of a variable
 		env = append(env, fmt.Sprintf("GOMEMLIMIT=%d", g.options.Memory/4*3))
 	}

@@ -30,11 +30,13 @@ type Program struct {
 	runtime wazero.Runtime
 	code    wazero.CompiledModule
 	isGo    bool // it never waits in a read, because its runtime polls
+	asserts bool // it has the Antithesis SDK
 }
 
 // Load translates a WebAssembly file for WASI preview 1 into machine code.
 func Load(wasm []byte) (*Program, error) {
 	isGo, digest := bytes.Contains(wasm, []byte(mark)), identity.AddProgram(wasm)
+	asserts := bytes.Contains(wasm, []byte(assertionsVariable))
 	wasm, err := prepare(wasm, isGo)
 	if err != nil {
 		return nil, err
@@ -47,7 +49,7 @@ func Load(wasm []byte) (*Program, error) {
 		}
 	}
 	ctx := context.Background()
-	prog := &Program{Digest: digest, runtime: wazero.NewRuntimeWithConfig(ctx, config), isGo: isGo}
+	prog := &Program{Digest: digest, runtime: wazero.NewRuntimeWithConfig(ctx, config), isGo: isGo, asserts: asserts}
 	if prog.code, err = prog.runtime.CompileModule(ctx, wasm); err != nil {
 		return nil, fmt.Errorf("WebAssembly: %w", err)
 	}
@@ -136,6 +138,7 @@ func (g *guest) leave(stack []uint64) {
 
 // run runs the program to its end and returns its exit status.
 func (g *guest) run(prog *Program) (status uint32) {
+	g.asserts = prog.asserts
 	ctx := withMemory(context.WithValue(context.Background(), guestKey{}, g), cmp.Or(g.options.Memory, defaultMemory))
 	module, err := prog.runtime.InstantiateModule(ctx, prog.code, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {

@@ -26,6 +26,7 @@
 //
 // Lines are also assertions. With prints: {never: [corrupt], sometimes: ["replayed * records"]}, a line that contains
 // "corrupt" ends the run as violated, and a sweep says if no seed printed the other text. * is any text.
+// Assertions of the Antithesis SDK work in the same way.
 //
 // With metrics: GET :8080/metrics, a node scrapes each server every second, for orrery alerts and --metrics. The long form is
 // metrics: {request: "GET :8080/metrics", every: 15s}. With several programs, request can map their names to requests.

@@ -55,6 +55,8 @@ func TestUsersAndStubs(t *testing.T) {
 		{"state", "violated expected: orders answered GET", `"state":"open"}: expected paid at state`},
 		{"twice", "violated calls: api.bank.example has carried out POST /charges with order ", " 2 times, first at "},
 		{"refund", "unknown the field stubs has no answer for POST api.bank.example/charges/refund", ""},
+		{"assert", `violated always orders are paid: it fails on orders at cmd/pay.go:45 with {"n":1}`, ""},
+		{"unreachable", "violated always unreachable no way: it fails on orders at cmd/pay.go:45", ""},
 		{"panic", panicked, ""},
 		{"json-panic", panicked, ""},
 	} {
@@ -73,6 +75,10 @@ func TestUsersAndStubs(t *testing.T) {
 			t.Errorf("%d orders, of which some need a retry, and the measure %+v", bought, m)
 		}
 		mustContain(t, fmt.Sprint(r.ChecksWith(checker.OK)), expected, stubCalls)
+		free, declared := r.Assertions["sometimes an order is free"]
+		if !declared || free > 0 || r.Assertions["sometimes reached the answer"] == 0 {
+			t.Errorf("the assertions are %v", r.Assertions)
+		}
 	}
 }
 

@@ -77,6 +77,12 @@ func order(w http.ResponseWriter, r *http.Request) {
 	default:
 		states.Store(id, "paid")
 	}
+	assert("sometimes", "an order is free", false, true)
+	assert("reachability", "the answer", true, true)
+	assert("always", "orders are paid", bug != "assert", true)
+	if bug == "unreachable" {
+		assert("reachability", "no way", false, false)
+	}
 	reply(w, map[string]any{"order": map[string]any{"id": id}})
 }
 
@@ -98,4 +104,19 @@ func pay(n int) bool {
 		}
 	}
 	return false
+}
+
+var assertions = sync.OnceValue(func() *os.File {
+	f, err := os.OpenFile(os.Getenv("ANTITHESIS_SDK_LOCAL_OUTPUT"), os.O_RDWR|os.O_CREATE, 0o644)
+	if err != nil || f.Truncate(0) != nil {
+		log.Fatal("the file for assertions does not work: ", err)
+	}
+	fmt.Fprintln(f, `{"antithesis_sdk":{"sdk_version":"0.7.0"}}`)
+	return f
+})
+
+// assert writes a line in the format of the Antithesis SDK.
+func assert(kind, message string, condition, mustHit bool) {
+	fmt.Fprintf(assertions(), `{"antithesis_assert":{"location":{"file":"shop/cmd/pay.go","begin_line":45},"details":{"n":1},`+
+		`"assert_type":%q,"message":%q,"hit":true,"must_hit":%t,"condition":%t}}`+"\n", kind, message, mustHit, condition)
 }
