@@ -65,7 +65,11 @@ func experiments(s *scenarios.Scenario) []experiment {
 			early.Run = s.Run // its end is not known
 		}
 	}
-	list := []experiment{{"the times of the faults", shorter, halves, false}}
+	followsTimes := func(n *scenarios.Number, before, after float64) bool {
+		lastsAsLong := func(f faults.Fault) bool { return f.For > 0 && n.Agrees(float64(f.For)*s.Published.Second.Seconds()) }
+		return halves(n, before, after) || after < before && slices.ContainsFunc(s.Faults, lastsAsLong)
+	}
+	list := []experiment{{"the times of the faults", shorter, followsTimes, false}}
 	if early.Run > 0 && early.Run < s.Run {
 		list = append(list, experiment{"faults that let everything fail", early, staysTotal, true})
 	}

@@ -86,3 +86,26 @@ func TestInputs(t *testing.T) {
 		}
 	}
 }
+
+// TestAdmittedInputs takes the mark fitted from two exhibits. The command must still not call their numbers predicted.
+func TestAdmittedInputs(t *testing.T) {
+	for _, name := range []string{"devices/google-2025-small", "dns/aws-2025"} {
+		s, err := nodes.All.Load(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.Published.Cure = ""
+		for i := range s.Published.Numbers {
+			s.Published.Numbers[i].Fitted = false
+		}
+		r, err := Run(nil, s, oneSeed(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, n := range r.Numbers {
+			if n.Verdict != Given {
+				t.Errorf("%s: %s is %s", name, n.Means, n.Verdict)
+			}
+		}
+	}
+}
