@@ -201,3 +201,13 @@ func TestCluster(t *testing.T) {
 		t.Errorf("server lost: %v; %d messages, expected a task and a result for each batch: %v", lost, stored, err)
 	}
 }
+
+// FuzzAddress only reads addresses. The list for the client and for notes must not contain a secret.
+func FuzzAddress(f *testing.F) {
+	f.Add("tls://ann:sesame@[::1]:1, token@a.invalid:2/")
+	f.Fuzz(func(t *testing.T, text string) {
+		if a, err := parseAddress(text); err == nil && (len(a.servers) == 0 || strings.Contains(a.urls(), "@")) {
+			t.Errorf("%q gives %q", text, a.urls())
+		}
+	})
+}
