@@ -2,8 +2,6 @@ package alerts
 
 import (
 	"cmp"
-	"context"
-	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -11,10 +9,8 @@ import (
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql"
 
-	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry"
 	"github.com/orrery-sim/orrery/telemetry/internal/scrape"
-	"github.com/orrery-sim/orrery/telemetry/metrics"
 )
 
 // past is the samples of a series before the run, as a line without a beginning. Gauges were constant, and counters grew
@@ -29,84 +25,6 @@ type past struct {
 // at returns the sample that lies some steps before the last one.
 func (p *past) at(back int64) sample {
 	return sample{p.end - back*p.step, p.value - float64(p.slope*float64(back))}
-}
-
-// calm is how the series behave without faults.
-type calm struct {
-	from, to time.Duration
-	series   []*scrape.Series
-}
-
-// calmFor is how much of a run without faults is measured for the past, if the scenario lasts that long.
-const calmFor = 5 * time.Minute
-
-// findCalm measures the run before its first fault. If that is too short, it repeats the beginning of the run without faults.
-func (r *Rules) findCalm(ctx context.Context, m *metrics.Meter, seen *observed, begin time.Duration) (*calm, error) {
-	const leastScrapes = 4
-	run := m.Scraper().Run()
-	c := &calm{from: begin, to: max(min(run.Scenario.Run, begin+calmFor), begin+leastScrapes*m.Scraper().Longest()), series: seen.series()}
-	quiet := m.Times()[len(m.Times())-1] + 1
-	for _, fault := range telemetry.FaultSpans(run) {
-		quiet = min(quiet, fault.Start)
-	}
-	if quiet > c.to {
-		return c, nil
-	}
-	if quiet <= begin { // nobody has seen the end of the cluster's start
-		c.from = max(begin, c.to/4)
-	}
-	twin, o := *run.Scenario, run.Options
-	twin.Faults, twin.Storm, twin.Run = nil, nil, max(twin.Run, c.to)
-	twin.Objectives, twin.Checks, twin.Check = nil, nil, "" // they can refer to the faults
-	var meter *metrics.Meter
-	o.Faults, o.Places, o.For, o.Until = nil, nil, 0, c.to
-	o.Observe = func(r *scenarios.Run) { meter = metrics.Watch(r, m.Every()) }
-	again, err := scenarios.NewRun(&twin, o)
-	if err != nil {
-		return nil, fmt.Errorf("the rules have no past, because the scenario does not run without its faults: %w", err)
-	}
-	defer again.Close()
-	again.Start()
-	again.Pass(func() bool { return ctx.Err() != nil })
-	meter.Finish(&scenarios.Report{})
-	c.series = r.observe(meter).series()
-	return c, nil
-}
-
-// level is the calm behaviour of one series.
-type level struct {
-	value float64 // of a gauge, or the increase of a counter per scrape
-	boot  int
-}
-
-// level returns false if a series did not exist when the calm time began.
-func (c *calm) level(s *scrape.Series) (level, bool) {
-	from := firstScrape(s, c.from)
-	points := slices.DeleteFunc(slices.Clone(s.Points), func(p scrape.Point) bool { return p.At < from || p.At > c.to })
-	if len(points) > 0 && points[0].At > from && s.Counter && s.Lazy {
-		points = slices.Insert(points, 0, scrape.Point{At: from, Boot: points[0].Boot})
-	}
-	if len(points) == 0 || points[0].At > from {
-		return level{}, false
-	}
-	values, increase, falls := []float64{points[0].Value}, 0.0, false
-	for i, p := range points[1:] {
-		if values = append(values, p.Value); p.Value >= points[i].Value {
-			increase += p.Value - points[i].Value
-		} else if falls = true; s.Counter {
-			increase += p.Value
-		}
-	}
-	switch lasted := points[len(points)-1].At - from; {
-	case s.Counter && lasted > 0:
-		return level{increase / float64(lasted) * float64(s.Every), points[0].Boot}, true
-	case s.Counter:
-		return level{0, points[0].Boot}, true
-	case falls && increase > 0: // it varies, so one sample says little
-		slices.Sort(values)
-		return level{value: values[len(values)/2]}, true
-	}
-	return level{value: values[0]}, true
 }
 
 // firstScrape returns the time of the first scrape of a series at or after a time.

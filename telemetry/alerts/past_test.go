@@ -185,3 +185,12 @@ func BenchmarkWindow(b *testing.B) {
 		}
 	}
 }
+
+// TestOverloadIsNoPast has a scenario whose queue grows without a fault, because each request needs more than its share of time.
+func TestOverloadIsNoPast(t *testing.T) {
+	s := simulate(t, "users: {web.page: 20/s}\nservices: {web: {page: [55ms]}}\nrun: 40s", time.Second)
+	e := s.evaluate(t, rulesOf(t, recording("failed", `sum(rate(orrery_operations_total{outcome!="ok"}[10s])) or vector(0)`)))
+	if first, last := e.valueAt(t, "failed", 0), e.valueAt(t, "failed", 40*time.Second); !(first < 1 && last > 10) {
+		t.Errorf("%v operations fail per second at the beginning, and %v at the end", first, last)
+	}
+}

@@ -132,7 +132,8 @@ func TestSkipped(t *testing.T) {
 			"{record: ratio, expr: up, labels: {slo: up}}", "{record: ratio, expr: rpc_errors, labels: {slo: rpc}}")
 		sum := s.grade(t, r)
 		var out strings.Builder
-		if err := sum.WriteText(&out); err != nil || !strings.HasSuffix(out.String(), "not graded, because all alerts are skipped: A, Watchdog\n") {
+		const verdict = "not graded, because all alerts are skipped: A, Watchdog\n"
+		if err := sum.WriteText(&out); err != nil || !strings.HasSuffix(out.String(), verdict) {
 			t.Errorf("%s: %v, %s", expr, err, &out)
 		}
 		named := slices.ContainsFunc(sum.Skipped, func(u Unknown) bool { return u.Rule == "A" && strings.Contains(u.Why, why) })

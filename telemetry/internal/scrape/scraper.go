@@ -138,12 +138,15 @@ const mostClients = 8
 
 // Scrape completes a scrape, after a look at each node.
 func (s *Scraper) Scrape() {
-	cluster := s.snapshot()
+	cluster, servers := s.snapshot(), map[string]bool{}
+	for _, name := range s.run.Cluster.Servers() {
+		servers[name] = true
+	}
 	for _, t := range s.order {
 		if l := t.at(s.ticks); l != nil {
 			reachable := s.reaches(t.name)
 			l.answers, l.hosted = l.answers && reachable, reachable
-			isServer := cluster == nil && slices.Contains(s.run.Cluster.Servers(), t.name)
+			isServer := cluster == nil && servers[t.name]
 			t.server = t.server || isServer
 			l.listed = isServer || !t.server
 		}
