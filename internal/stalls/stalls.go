@@ -41,7 +41,8 @@ func InWholeFile(f faults.Fault) faults.Fault {
 func Fault(node, line string, d time.Duration) faults.Fault {
 	target := faults.Target{Groups: []faults.Selection{{{Name: node}}}}
 	d = d.Truncate(time.Millisecond) + time.Millisecond
-	return faults.Fault{Step: faults.Action{Name: action, Word: line, Amounts: []faults.Amount{{Unit: faults.Time, N: int64(d)}}, Target: target}}
+	amounts := []faults.Amount{{Unit: faults.Time, N: int64(d)}}
+	return faults.Fault{Step: faults.Action{Name: action, Word: line, Amounts: amounts, Target: target}}
 }
 
 // Suspects returns one stall for each line before a failure, the likeliest cause first. The first near of them happened

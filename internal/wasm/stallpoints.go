@@ -31,7 +31,8 @@ func stallPatches() []patch {
 	var wrappers strings.Builder
 	for _, f := range atomicFunctions() {
 		text := "TEXT ·" + f.name + "(SB),NOSPLIT,$0\n\tJMP\t"
-		list = append(list, patch{"sync/atomic/asm.s", text + "internal∕runtime∕atomic·" + f.target + "(SB)", text + "·stall" + f.name + "(SB)"})
+		from, to := "internal∕runtime∕atomic·"+f.target+"(SB)", "·stall"+f.name+"(SB)"
+		list = append(list, patch{"sync/atomic/asm.s", text + from, text + to})
 		fmt.Fprintf(&wrappers, "func stall%s%s {\n\tstall(sys.GetCallerPC())\n\t%s\n}\n\n", f.name, f.signature, f.body)
 	}
 	return append(list,
