@@ -13,6 +13,9 @@ import (
 const (
 	assertionsVariable = "ANTITHESIS_SDK_LOCAL_OUTPUT"
 	assertionsDevice   = "dev/assertions"
+
+	// The SDK lets this assertion fail in every program without cgo. It is about the build, not about the program.
+	withoutCgo = "Go application under test compiled with CGO enabled"
 )
 
 // assertionsEnv returns the variable, if the program knows it.
@@ -65,7 +68,7 @@ func (g *guest) assert(line []byte) {
 		return
 	}
 	a := parsed.Assert
-	if a == nil {
+	if a == nil || a.Message == withoutCgo {
 		return
 	}
 	place := shortLine(fmt.Sprintf("%s:%d", a.Location.File, a.Location.Line))

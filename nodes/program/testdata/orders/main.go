@@ -77,6 +77,7 @@ func order(w http.ResponseWriter, r *http.Request) {
 	default:
 		states.Store(id, "paid")
 	}
+	assert("always", "Go application under test compiled with CGO enabled", false, true)
 	assert("sometimes", "an order is free", false, true)
 	assert("reachability", "the answer", true, true)
 	assert("always", "orders are paid", bug != "assert", true)
