@@ -133,7 +133,7 @@ func registerSeeds(c *cobra.Command, seeds *string, workers *int) {
 }
 
 func registerWorkers(c *cobra.Command, workers *int) {
-	c.Flags().Var((*count)(workers), "workers", "`N` how many runs at the same time (default: one per core)")
+	c.Flags().Var((*count)(workers), "workers", "`N` how many runs at the same time (default: one per core, if memory allows)")
 }
 
 // count is the value of a flag that must not be negative.

@@ -275,7 +275,7 @@ func (r *Run) checkStorm() []problem {
 // drawStorm draws the faults of the storm. It first runs the system for a while without faults, so
 // that the storm has only faults that can affect it. The run c has done that until the start, or is nil.
 func (r *Run) drawStorm(c *Run) {
-	const calm = 3 * time.Second
+	calm := 3 * time.Second
 	s := r.Scenario
 	if s.Storm == nil {
 		return
@@ -287,6 +287,8 @@ func (r *Run) drawStorm(c *Run) {
 	if c == nil {
 		c, _ = place(s, r.Options, r.Cluster.Values)
 		defer c.Close()
+	} else {
+		calm = time.Second // it has started already
 	}
 	c.World.Run(s.moved + calm - c.World.Now())
 	storm := *s.Storm

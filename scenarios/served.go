@@ -57,6 +57,16 @@ func (s spread) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.
 	return attributed{s.Spread, s.run}.Do(p, op, timeout)
 }
 
+// Through implements [workload.Spread].
+func (s spread) Through(p *sim.Proc, server string, timeout time.Duration, use func(workload.Session)) {
+	s.Spread.Through(p, server, timeout, func(one workload.Session) {
+		if a, ok := one.(workload.Attributed); ok {
+			one = attributed{a, s.run}
+		}
+		use(one)
+	})
+}
+
 // roleOf returns the first role that a server has now, or else its name.
 func (c *Cluster) roleOf(server string) string {
 	for i := range c.system.Roles {

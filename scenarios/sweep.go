@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/local"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -21,7 +22,7 @@ type Sweep struct {
 	Scenario *Scenario
 	Options  Options // except the seed
 	From, To uint64  // the first and the last seed
-	Workers  int     // runs at the same time; 0 is one per core
+	Workers  int     // runs at the same time; 0 is one per core, as far as the memory allows
 	Stop     int     // stop after this many failures; 0 is never
 
 	// Proof counts only runs that test the answers to clients and the check of a saved failure, with faults
@@ -154,7 +155,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	if start == nil {
 		start = func() (Worker, error) { return inProcess{q}, nil }
 	}
-	workers := Parallel(s.Workers, s.To-s.From)
+	workers := Parallel(s.Scenario.Workers(s.Workers), s.To-s.From)
 	errs := make([]error, workers)
 	all := crash.Group{Cancel: cancel}
 	for i := range workers {
@@ -174,6 +175,15 @@ func Parallel(wanted int, last uint64) int {
 		return int(last) + 1
 	}
 	return wanted
+}
+
+// Workers returns the wanted number of runs at the same time. If that is 0 and the runs need much memory, it returns as
+// many as fit into the free memory, and at most one per core.
+func (s *Scenario) Workers(wanted int) int {
+	if wanted != 0 || s.System.Memory == nil {
+		return wanted
+	}
+	return local.Workers(s.System.Memory(s))
 }
 
 // queue hands out the seeds and collects the results.

@@ -69,6 +69,8 @@ type System struct {
 	// Ready reports whether the system has started and all clients can begin. Faults and [Scenario.Run] count from
 	// the next whole second, which a run without faults finds first. With nil, they count from 0.
 	Ready func(c *Cluster) bool
+	// Memory returns the real bytes that one run can take, if these are many. It can be nil. See [Scenario.Workers].
+	Memory func(s *Scenario) int64
 	// Services returns measures of each service of a finished run, for a system that consists of
 	// several. It can be nil.
 	Services func(r *Run) []Service

@@ -4,6 +4,7 @@
 package deploy
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -189,6 +190,9 @@ func Identify(s *scenarios.System, kinds ...*Kind) {
 		return nil
 	}
 }
+
+// MostMemory returns the bytes that a program of the kind can take.
+func (k *Kind) MostMemory() int64 { return cmp.Or(k.Memory, wasm.DefaultMemory) }
 
 // kindOf returns the kind of a server, or nil.
 func (d *Deployment) kindOf(server string) *Kind {

@@ -65,7 +65,11 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 		o.Printed = r.noticeRoles
 	}
 	adjust(name, &o)
-	n := r.cluster.World().Node(name, func(p *sim.Proc) { r.Code(k, s.upgraded).Boot(o)(p) })
+	code := map[bool]*wasm.Program{false: r.Code(k, false)} // by upgraded
+	if k.Upgrade != nil {
+		code[true] = r.Code(k, true)
+	}
+	n := r.cluster.World().Node(name, func(p *sim.Proc) { code[s.upgraded].Boot(o)(p) })
 	// A crash leaves what it leaves on ext4, which most servers have.
 	n.SetDisk(sim.DiskConfig{Capacity: cmp.Or(k.Disk, defaultDisk), Ext4: true})
 	if k.Name != "" {
@@ -73,11 +77,14 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 	}
 }
 
-// Code returns the program of a kind in this run.
+// Code returns the program of a kind in this run. The first call must come before the run begins, because it loads it.
 func (r *Running) Code(k *Kind, upgraded bool) *wasm.Program {
 	code, err := k.Code(r.cluster.Values, upgraded)
+	if err == nil {
+		err = code.Translate()
+	}
 	if err != nil {
-		panic(fmt.Sprintf("deploy: the knobs of a run were not validated: %v", err))
+		panic(fmt.Sprintf("deploy: a program that was built cannot be loaded: %v", err))
 	}
 	return code
 }

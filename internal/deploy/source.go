@@ -20,16 +20,23 @@ type Source struct {
 	code *wasm.Program // of the default version
 }
 
+// BuildFolder builds a program that can have changed since the last call. Tests whose program does not change replace it.
+var BuildFolder = func(path string, tags []string) (*wasm.Program, error) {
+	code, err := wasm.Build(".", path, tags...)
+	if err != nil {
+		return nil, err
+	}
+	return code, locate.TellTest(path)
+}
+
 // Build builds the default version.
 func (s *Source) Build(tags []string) (err error) {
 	if s.Version != "" {
 		s.code, err = buildVersion(s.Path, s.Version, tags)
 		return err
 	}
-	if s.code, err = wasm.Build(".", s.Path, tags...); err != nil {
-		return err
-	}
-	return locate.TellTest(s.Path)
+	s.code, err = BuildFolder(s.Path, tags)
+	return err
 }
 
 // HasNetwork reports whether the built program can open connections.
@@ -51,7 +58,7 @@ func buildVersion(pkg, version string, tags []string) (*wasm.Program, error) {
 		if err != nil {
 			return nil, err
 		}
-		return wasm.Build(".", folder, tags...)
+		return wasm.BuildFixed(folder, pkg+"@"+version, tags)
 	}))
 	return build.(func() (*wasm.Program, error))()
 }

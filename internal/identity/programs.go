@@ -16,7 +16,11 @@ var loaded struct {
 // AddProgram returns the digest of a compiled program, which depends on its source and its toolchain.
 func AddProgram(code []byte) string {
 	sum := sha256.Sum256(code)
-	digest := fmt.Sprintf("%x", sum[:8])
+	return AddDigest(fmt.Sprintf("%x", sum[:8]))
+}
+
+// AddDigest is [AddProgram] for a program whose digest is known.
+func AddDigest(digest string) string {
 	loaded.Lock()
 	defer loaded.Unlock()
 	if i, found := slices.BinarySearch(loaded.digests, digest); !found {

@@ -16,7 +16,7 @@ var importRules = []rule{
 
 // core are the packages that all layers above the scenarios may import.
 const core = "sim sim/record checker/... faults/... scenarios/... internal/assertion internal/former internal/locate internal/suggest " +
-	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/stalls internal/firstnode"
+	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/local internal/stalls internal/firstnode"
 
 // usersText are the packages that read and print users' text. Every package except the kernel may import them.
 const usersText = "internal/textfile/... internal/escape"
@@ -40,7 +40,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/sweep internal/vet internal/risks internal/museum internal/class internal/chart internal/reference nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
-	{"internal/wasm", "sim internal/identity nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
+	{"internal/wasm", "sim internal/local internal/identity nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
 	{"internal/deploy", core + " internal/wasm internal/gomodule", "it places programs, and knows nothing of their clients"},
 	{"internal/serve/...", "", "users copy the loop of a client program"},
 	{"internal/gomodule", "", "it knows the go command, and nothing of the simulation"},
@@ -50,7 +50,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/importer", core + " internal/traces", "it must not depend on a system or a view"},
 	{"internal/risks internal/museum internal/class internal/chart internal/reference", core, "this machinery must not depend on a system or a view"},
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
-	{"internal/crash internal/format internal/inventory internal/firstnode", "", "every layer above the kernel uses them"},
+	{"internal/crash internal/format internal/inventory internal/local internal/firstnode", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
 	{"internal/stalls", "sim checker faults", "scenarios, the shrinker and stories use it"},
 	{"internal/crashpoints/points", "sim faults", "simtest uses it"},

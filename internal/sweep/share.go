@@ -58,7 +58,7 @@ func (config Config) shared(ctx context.Context, s scenarios.Sweep, id identity.
 	if config.Within > 0 {
 		defer time.AfterFunc(config.Within, stop).Stop()
 	}
-	workers := scenarios.Parallel(s.Workers, c.last)
+	workers := scenarios.Parallel(s.Scenario.Workers(s.Workers), c.last)
 	failed := make([]error, workers)
 	all := crash.Group{Cancel: stop}
 	for i := range workers {

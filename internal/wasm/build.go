@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/local"
 	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
@@ -122,8 +123,9 @@ func compile(dir, pkg string, tags []string) ([]byte, error) {
 	}
 	to := filepath.Join(cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(dir), hash(dir+strings.Join(tags, ","))))
 	if _, err := os.Stat(to); err != nil {
-		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute\n", pkg)
+		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute, for a large server several\n", pkg)
 	}
+	defer local.Meanwhile(os.Stderr, "building "+pkg)()
 	b := &linuxBuild{tool: tool, dir: dir, command: command, env: env, cache: cache, target: ".", tags: tags}
 	problems, err := b.build("-buildvcs=false", "-ldflags=-s -w", "-o", to)
 	if err != nil {

@@ -3,12 +3,9 @@
 package wasm
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -18,46 +15,9 @@ import (
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/sys"
 
-	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/sim"
 )
-
-// Program is a compiled program. Any number of nodes and worlds can run it, also in parallel.
-type Program struct {
-	Digest string // of the file
-
-	runtime wazero.Runtime
-	code    wazero.CompiledModule
-	isGo    bool // it never waits in a read, because its runtime polls
-	asserts bool // it has the Antithesis SDK
-}
-
-// Load translates a WebAssembly file for WASI preview 1 into machine code.
-func Load(wasm []byte) (*Program, error) {
-	isGo, digest := bytes.Contains(wasm, []byte(mark)), identity.AddProgram(wasm)
-	asserts := bytes.Contains(wasm, []byte(assertionsVariable))
-	wasm, err := prepare(wasm, isGo)
-	if err != nil {
-		return nil, err
-	}
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(mostMemory >> 16).WithDebugInfoEnabled(false)
-	if dir, err := cacheDir(); err == nil {
-		trim(dir, cacheSize)
-		if cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(dir, "machine")); err == nil {
-			config = config.WithCompilationCache(cache)
-		}
-	}
-	ctx := context.Background()
-	prog := &Program{Digest: digest, runtime: wazero.NewRuntimeWithConfig(ctx, config), isGo: isGo, asserts: asserts}
-	if prog.code, err = prog.runtime.CompileModule(ctx, wasm); err != nil {
-		return nil, fmt.Errorf("WebAssembly: %w", err)
-	}
-	if prog.code.ExportedFunctions()["_start"] == nil || prog.code.ExportedMemories()["memory"] == nil {
-		return nil, errors.New("this is a WebAssembly library: expected a program, which has a main function")
-	}
-	return prog, prog.addCalls(ctx)
-}
 
 // addCalls provides the functions that the program imports, and no others.
 func (prog *Program) addCalls(ctx context.Context) error {
@@ -85,7 +45,7 @@ func (prog *Program) addCalls(ctx context.Context) error {
 
 // HasNetwork reports whether the program can open connections. [Build] gives it the function for that.
 func (prog *Program) HasNetwork() bool {
-	return slices.ContainsFunc(prog.code.ImportedFunctions(), func(f api.FunctionDefinition) bool {
+	return prog.Translate() == nil && slices.ContainsFunc(prog.code.ImportedFunctions(), func(f api.FunctionDefinition) bool {
 		_, name, _ := f.Import()
 		return name == "linux"
 	})
@@ -139,7 +99,7 @@ func (g *guest) leave(stack []uint64) {
 // run runs the program to its end and returns its exit status.
 func (g *guest) run(prog *Program) (status uint32) {
 	g.asserts = prog.asserts
-	ctx := withMemory(context.WithValue(context.Background(), guestKey{}, g), cmp.Or(g.options.Memory, defaultMemory))
+	ctx := withMemory(context.WithValue(context.Background(), guestKey{}, g), cmp.Or(g.options.Memory, DefaultMemory))
 	module, err := prog.runtime.InstantiateModule(ctx, prog.code, wazero.NewModuleConfig().WithName("").WithStartFunctions())
 	if err != nil {
 		panic(fmt.Sprintf("program: %v", err))

@@ -98,7 +98,7 @@ func (g *guest) sysRusage(a arguments) errno {
 }
 
 func (g *guest) sysSysinfo(a arguments) errno {
-	total := max(uint64(cmp.Or(g.options.Memory, defaultMemory)), uint64(g.memory.Size()))
+	total := max(uint64(cmp.Or(g.options.Memory, DefaultMemory)), uint64(g.memory.Size()))
 	clear(g.at(a[0], 112))
 	g.putAll(a[0], uint64(g.monotonic()/time.Second), 0, 0, 0, total, total-uint64(g.memory.Size()))
 	g.put32(a[0]+104, 1) // the unit of the sizes

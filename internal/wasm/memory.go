@@ -9,7 +9,7 @@ import (
 
 // The memory that a program can use, in bytes.
 const (
-	defaultMemory = 256 << 20
+	DefaultMemory = 256 << 20
 	mostMemory    = 2 << 30
 )
 

@@ -9,6 +9,7 @@ func reserve(size int) []byte {
 	if err != nil {
 		return nil // the heap serves instead
 	}
+	_ = syscall.Madvise(b, syscall.MADV_HUGEPAGE) // fewer page faults at each start; it works without
 	return b[:0]
 }
 

@@ -3,12 +3,27 @@ package program
 import (
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 
+	"github.com/orrery-sim/orrery/internal/deploy"
 	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
+
+// buildStoreOnce saves the time of the go command, which is more than that of most runs here.
+func buildStoreOnce() {
+	build := deploy.BuildFolder
+	store := sync.OnceValues(func() (*wasm.Program, error) { return build("./testdata/store", nil) })
+	deploy.BuildFolder = func(path string, tags []string) (*wasm.Program, error) {
+		if path == "./testdata/store" && tags == nil {
+			return store()
+		}
+		return build(path, tags)
+	}
+}
 
 // played is a finished run with the lines that its nodes printed.
 type played struct {
@@ -156,7 +171,7 @@ func TestMemoryOfAProgram(t *testing.T) {
 }
 
 func TestBuildTags(t *testing.T) {
-	if effort.Of(0, 1) == 0 {
+	if !effort.All() {
 		t.Skip("it builds another program")
 	}
 	p := play(t, "scenario: x\nprogram: ./testdata/store\nargs: [look]\nbuild-tags: [spicy]\nrun: 1s", scenarios.Options{})

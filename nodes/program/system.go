@@ -89,6 +89,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 	if len(s.Workloads) > 0 {
 		d.Workload.Kind = s.Workloads[0]
 	}
+	s.Memory = r.mostMemory
 	switch s.Place = r.place; {
 	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
@@ -120,9 +121,27 @@ func (d *deployment) place(c *scenarios.Cluster) {
 	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = network })
 	all.stubs = d.placeStubs(c)
 	all.placeMonitor(c, d.scrapes)
+	if d.driver != nil {
+		all.Code(d.driver.Kind, false)
+	}
 }
 
 const notFound = 404
+
+// mostMemory returns the bytes that all programs of a run can take.
+func (d *deployment) mostMemory(s *scenarios.Scenario) (sum int64) {
+	for _, k := range d.servers.Kinds {
+		replicas := k.Replicas
+		if k.Name == "" {
+			replicas = slices.Max(append([]int{s.Nodes}, s.System.Worlds.Nodes...))
+		}
+		sum += int64(replicas) * k.MostMemory()
+	}
+	if d.driver != nil {
+		sum += int64(s.Workload.Clients+1) * d.driver.MostMemory() // one more for the last reads
+	}
+	return sum
+}
 
 // session is a client that sends each operation to one server. It turns to the next one after a failure.
 type session struct {

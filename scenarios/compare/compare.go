@@ -92,7 +92,7 @@ func Cross(list []Variant, axes ...Axis) ([]Variant, error) {
 type Comparison struct {
 	Variants []Variant
 	From, To uint64 // seeds, both included
-	Workers  int    // concurrent runs; 0 is one per core
+	Workers  int    // concurrent runs; 0 is one per core, as far as the memory allows
 	Done     *Table // results of the same variants, whose seeds do not run again; can be nil
 
 	// Progress is called after every run, one at a time, with the number of runs so far. It may call

@@ -29,7 +29,7 @@ func (q *queue) run(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	all := crash.Group{Cancel: cancel}
-	for range scenarios.Parallel(q.Workers, q.Runs()-1) {
+	for range scenarios.Parallel(q.Variants[0].Scenario.Workers(q.Workers), q.Runs()-1) {
 		all.Go(func() { q.work(ctx) })
 	}
 	all.Wait()

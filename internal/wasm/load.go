@@ -1,0 +1,110 @@
+package wasm
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"sync"
+
+	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/experimental"
+
+	"github.com/orrery-sim/orrery/internal/identity"
+	"github.com/orrery-sim/orrery/internal/local"
+)
+
+// Program is a compiled program. Any number of nodes and worlds can run it, also in parallel.
+type Program struct {
+	Digest string // of the file
+
+	isGo      bool         // it never waits in a read, because its runtime polls
+	asserts   bool         // it has the Antithesis SDK
+	translate func() error // sets the fields below, at its first call
+	runtime   wazero.Runtime
+	code      wazero.CompiledModule
+}
+
+// loaded has the programs of this process by their digests.
+var loaded sync.Map
+
+// Load translates a WebAssembly file for WASI preview 1 into machine code.
+func Load(wasm []byte) (*Program, error) {
+	digest := identity.AddProgram(wasm)
+	if known, ok := loaded.Load(digest); ok {
+		return known.(*Program), nil
+	}
+	isGo := bytes.Contains(wasm, []byte(mark))
+	prepared, err := prepare(wasm, isGo)
+	if err != nil {
+		return nil, err
+	}
+	prog := newProgram(digest, prepared, isGo)
+	if err := prog.Translate(); err != nil {
+		return nil, err
+	}
+	loaded.Store(digest, prog)
+	return prog, nil
+}
+
+// BuildFixed is [Build] for a folder whose source never changes, such as a version of a module. It compiles only once for
+// each build of Orrery and version of Go. The caller must call [Program.Translate] before the program runs.
+func BuildFixed(dir, name string, tags []string) (*Program, error) {
+	const digits = 16 // of the digest, with which the cached file begins
+	cache, err := cacheDir()
+	if err != nil {
+		return nil, err
+	}
+	compiler, _ := run(dir, nil, "go", "env", "GOVERSION", "GOEXPERIMENT", "GOWASM") // compile reports an error
+	orrery := local.Executable()
+	file := filepath.Join(cache, "fixed-"+identity.Digest(append([]string{dir, orrery, string(compiler)}, tags...)...)+".wasm")
+	if cached, err := os.ReadFile(file); err == nil && len(cached) > digits && orrery != "" {
+		return newProgram(identity.AddDigest(string(cached[:digits])), cached[digits:], true), nil
+	}
+	wasm, err := compile(dir, name, tags)
+	if err != nil {
+		return nil, err
+	}
+	digest := identity.AddProgram(wasm)
+	prepared, err := prepare(wasm, true)
+	if err != nil {
+		return nil, err
+	}
+	return newProgram(digest, prepared, true), write(file, append([]byte(digest), prepared...))
+}
+
+func newProgram(digest string, prepared []byte, isGo bool) *Program {
+	prog := &Program{Digest: digest, isGo: isGo, asserts: bytes.Contains(prepared, []byte(assertionsVariable))}
+	prog.translate = sync.OnceValue(func() error { return prog.toMachineCode(prepared) })
+	return prog
+}
+
+// Translate makes the machine code, or finds it in the cache. That can take a minute, so it must not happen within a run.
+func (prog *Program) Translate() error { return prog.translate() }
+
+func (prog *Program) toMachineCode(prepared []byte) (err error) {
+	const large, mostThreads = 16 << 20, 4
+	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(mostMemory >> 16).WithDebugInfoEnabled(false)
+	if dir, err := cacheDir(); err == nil {
+		trim(dir, cacheSize)
+		if cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(dir, "machine")); err == nil {
+			config = config.WithCompilationCache(cache)
+		}
+	}
+	defer local.Meanwhile(os.Stderr, fmt.Sprintf("translating %d MB of WebAssembly into machine code", len(prepared)/1e6))()
+	if len(prepared) > large {
+		defer debug.FreeOSMemory() // the garbage of the translation is larger than the program
+	}
+	ctx := experimental.WithCompilationWorkers(context.Background(), min(local.Cores(), mostThreads))
+	prog.runtime = wazero.NewRuntimeWithConfig(ctx, config)
+	if prog.code, err = prog.runtime.CompileModule(ctx, prepared); err != nil {
+		return fmt.Errorf("WebAssembly: %w", err)
+	}
+	if prog.code.ExportedFunctions()["_start"] == nil || prog.code.ExportedMemories()["memory"] == nil {
+		return errors.New("this is a WebAssembly library: expected a program, which has a main function")
+	}
+	return prog.addCalls(ctx)
+}
