@@ -20,7 +20,9 @@ func Cores() int { return runtime.GOMAXPROCS(0) }
 // Workers returns one worker for each core, or fewer if each needs a number of bytes that does not fit that often.
 func Workers(need int64) int { return fitting(Cores(), need, freeMemory(os.DirFS("/"))) }
 
-func fitting(cores int, need, free int64) int { return int(min(int64(cores), max(free/max(need, 1), 1))) }
+func fitting(cores int, need, free int64) int {
+	return int(min(int64(cores), max(free/max(need, 1), 1)))
+}
 
 // freeMemory returns the bytes that Linux has left, within the limit of a container. It is unlimited on other systems.
 func freeMemory(root fs.FS) int64 {
