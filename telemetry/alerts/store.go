@@ -81,7 +81,7 @@ func (q querier) Select(_ context.Context, _ bool, hints *storage.SelectHints, m
 			if slices.ContainsFunc(matchers, func(m *labels.Matcher) bool { return !m.Matches(s.labels.Get(m.Name)) }) {
 				continue
 			}
-			if w := s.window(hints, counts); w.size() > 0 {
+			if w := s.window(hints, counts); w.Len() > 0 {
 				found.list = append(found.list, &selected{s.labels, w})
 			}
 		}
@@ -125,7 +125,7 @@ func (s *selected) Labels() labels.Labels { return s.labels }
 // Iterator returns the samples from their beginning.
 func (s *selected) Iterator(chunkenc.Iterator) chunkenc.Iterator {
 	w := s.window
-	return &w
+	return storage.NewListSeriesIterator(&w)
 }
 
 // samples are those of a series, in the order of their times.

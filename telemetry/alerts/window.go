@@ -2,12 +2,12 @@ package alerts
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/prometheus/prometheus/model/histogram"
 	"github.com/prometheus/prometheus/model/value"
 	"github.com/prometheus/prometheus/storage"
 	"github.com/prometheus/prometheus/tsdb/chunkenc"
+	"github.com/prometheus/prometheus/tsdb/chunks"
 )
 
 // mostPast is the number of samples that a window gets from the past. If it has more, each stands for several. So a window
@@ -26,7 +26,7 @@ type window struct {
 	sums   bool // a sample of the past is the sum of those that it stands for
 	counts bool // all values are 1
 
-	next int
+	current sample
 }
 
 // statistical are the functions that need all samples to have the same weight. Their windows are thinned in the run, too.
@@ -81,8 +81,6 @@ func (w *window) needsOnlyEnds(h *storage.SelectHints) bool {
 	return !slices.Contains(statistical, h.Func)
 }
 
-func (w *window) size() int { return w.made + len(w.run) }
-
 func (w *window) sample(i int) sample {
 	if i >= w.made {
 		s := w.run[i-w.made]
@@ -102,34 +100,20 @@ func (w *window) sample(i int) sample {
 	return s
 }
 
-var _ chunkenc.Iterator = (*window)(nil)
+// Len returns the number of samples.
+func (w *window) Len() int { return w.made + len(w.run) }
 
-// Next moves to the next sample.
-func (w *window) Next() chunkenc.ValueType {
-	if w.next = min(w.next, w.size()) + 1; w.next > w.size() {
-		return chunkenc.ValNone
-	}
-	return chunkenc.ValFloat
+// Get returns a sample, which is valid until the next call.
+func (w *window) Get(i int) chunks.Sample {
+	w.current = w.sample(i)
+	return &w.current
 }
 
-// Seek moves forward to the first sample at or after a time.
-func (w *window) Seek(at int64) chunkenc.ValueType { //nolint:govet // the signature is that of Prometheus
-	w.next = max(w.next-1, sort.Search(w.size(), func(i int) bool { return w.sample(i).at >= at }))
-	return w.Next()
-}
-
-// At returns the current sample.
-func (w *window) At() (int64, float64) { s := w.sample(w.next - 1); return s.at, s.value }
-
-// AtT returns the time of the current sample.
-func (w *window) AtT() int64 { return w.sample(w.next - 1).at }
-
-// The engine also asks for these. There are no native histograms and no start times.
-func (w *window) AtST() int64 { return 0 }
-func (w *window) Err() error  { return nil }
-
-func (w *window) AtHistogram(*histogram.Histogram) (int64, *histogram.Histogram) { return 0, nil }
-
-func (w *window) AtFloatHistogram(*histogram.FloatHistogram) (int64, *histogram.FloatHistogram) {
-	return 0, nil
-}
+// The engine asks for these properties of a sample. There are no native histograms.
+func (s *sample) T() int64                      { return s.at }
+func (s *sample) ST() int64                     { return 0 }
+func (s *sample) F() float64                    { return s.value }
+func (s *sample) H() *histogram.Histogram       { return nil }
+func (s *sample) FH() *histogram.FloatHistogram { return nil }
+func (s *sample) Type() chunkenc.ValueType      { return chunkenc.ValFloat }
+func (s *sample) Copy() chunks.Sample           { return &sample{s.at, s.value} }
