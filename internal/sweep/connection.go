@@ -42,10 +42,11 @@ func connect(to *address, note func(string, ...any)) (*connection, error) {
 	c.refusal, c.refuse = context.WithCancelCause(context.Background())
 	err := c.dial(to, note)
 	if err != nil && !isDenied(err) && !isTLS(err) && to.mayStart() {
-		if c.server, err = startServer(to); err != nil {
-			return nil, fmt.Errorf("no server answers, and none can start here: %w", err)
+		var unstarted error
+		c.server, unstarted = startServer(to)
+		if err = c.dial(to, note); unstarted != nil && err != nil && !isDenied(err) { // else another worker was faster
+			return nil, fmt.Errorf("no server answers, and none can start here: %w", unstarted)
 		}
-		err = c.dial(to, note)
 	}
 	switch {
 	case isDenied(err):
@@ -127,9 +128,15 @@ func startServer(at *address) (*server.Server, error) {
 		return nil, err
 	}
 	s.Start()
-	if !s.ReadyForConnections(longestFailure) {
-		s.Shutdown()
-		return nil, errors.New("the server does not start")
+	for end := time.Now().Add(longestFailure); !s.ReadyForConnections(again); {
+		other, err := net.DialTimeout("tcp", u.Host, again)
+		if err == nil {
+			_ = other.Close() // nothing was sent
+		}
+		if err == nil && s.Addr() == nil || time.Now().After(end) { // another process has taken the port since the probe
+			s.Shutdown()
+			return nil, errors.New("the server does not start")
+		}
 	}
 	return s, nil
 }

@@ -211,3 +211,23 @@ func FuzzAddress(f *testing.F) {
 		}
 	})
 }
+
+// TestSimultaneousStart lets two workers find no server at the same time. One starts it, and the other joins.
+func TestSimultaneousStart(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	to, err := parseAddress(freeAddress(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all sync.WaitGroup
+	for range 2 {
+		all.Go(func() {
+			if c, err := connect(to, func(string, ...any) {}); err != nil {
+				t.Error(err)
+			} else {
+				t.Cleanup(c.close)
+			}
+		})
+	}
+	all.Wait()
+}
