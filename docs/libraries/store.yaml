@@ -2,6 +2,7 @@ scenario: store
 shows: A store on one machine that loses power eight times.
 program: ./docs/libraries/bbolt
 restart: always 100ms
+knobs: {stalls: 0s}     # the program must start within 83 ms
 http:
   read: GET :8080/kv/{key}
   write: PUT :8080/kv/{key} {value}

@@ -59,6 +59,14 @@ func cut(dir, pattern string) {
 	check(os.Truncate(must(filepath.Glob(filepath.Join(dir, pattern)))[0], 4096))
 }
 
+// loseData keeps the length of the only file that matches, but only its first sector.
+func loseData(dir, pattern string) {
+	name := must(filepath.Glob(filepath.Join(dir, pattern)))[0]
+	content := must(os.ReadFile(name))
+	clear(content[512:])
+	check(os.WriteFile(name, content, 0o600))
+}
+
 // image copies the files of an open database.
 func image(t *testing.T, dir string) string {
 	to := t.TempDir()
@@ -178,6 +186,15 @@ func TestTidwallWALCannotBeOpened(t *testing.T) {
 	}
 }
 
+func TestTidwallWALReturnsZeros(t *testing.T) {
+	dir := t.TempDir()
+	check(must(tidwal.Open(dir, nil)).Write(1, value))
+	loseData(dir, "0*")
+	if entry := must(must(tidwal.Open(dir, nil)).Read(1)); len(entry) != len(value) || entry[len(entry)-1] != 0 {
+		t.Errorf("the entry has %d bytes, and does not end in zeros", len(entry))
+	}
+}
+
 func TestGowalCannotBeOpened(t *testing.T) {
 	open := func(dir string) (*gowal.Wal, error) {
 		return gowal.NewWAL(gowal.Config{Dir: dir, Prefix: "segment", SegmentThreshold: 20, MaxSegments: 10, IsInSyncDiskMode: true})
@@ -195,16 +212,27 @@ func TestGowalCannotBeOpened(t *testing.T) {
 	}
 }
 
+func TestBuntDBCannotBeOpened(t *testing.T) {
+	dir := t.TempDir()
+	db := must(buntdb.Open(filepath.Join(dir, "db")))
+	check(db.Update(set))
+	check(db.Close())
+	loseData(dir, "db")
+	_, err := buntdb.Open(filepath.Join(dir, "db"))
+	mustFail(t, err, "invalid database")
+}
+
+func set(tx *buntdb.Tx) error {
+	_, _, err := tx.Set("key", string(value), nil)
+	return err
+}
+
 // Linux refuses to sync the null device.
 func TestBuntDBIgnoresAFailedSync(t *testing.T) {
 	mustFail(t, must(os.Open(os.DevNull)).Sync(), "invalid argument")
 	db := must(buntdb.Open(os.DevNull))
 	check(db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Always, AutoShrinkDisabled: true}))
-	err := db.Update(func(tx *buntdb.Tx) error {
-		_, _, err := tx.Set("key", "value", nil)
-		return err
-	})
-	if err != nil {
+	if err := db.Update(set); err != nil {
 		t.Errorf("the commit reports the error: %v", err)
 	}
 }
