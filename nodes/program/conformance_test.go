@@ -141,7 +141,8 @@ func TestNotSimulated(t *testing.T) {
 
 func TestReportNamesWhatIsNotSimulated(t *testing.T) {
 	runCases(t, nil)
-	s, err := parse("scenario: s\nprogram: testdata/linux\nargs: [needs-later]\nrestart: always\nhttp: {get: 'GET :80/', post: 'POST :80/'}\nrun: 1s")
+	s, err := parse("scenario: s\nprogram: testdata/linux\nargs: [needs-later]\nrestart: always\n" +
+		"http: {get: 'GET :80/', post: 'POST :80/'}\nrun: 1s")
 	if err != nil {
 		t.Fatal(err)
 	}
