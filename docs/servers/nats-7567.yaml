@@ -1,5 +1,5 @@
 scenario: nats-7567
-shows: JetStream loses acknowledged messages if one server loses power while another lags. The control is --knob SYNC=always.
+shows: JetStream loses acknowledged messages after crashes and partitions. The control is --knob SYNC=always.
 program: github.com/nats-io/nats-server/v2@v2.12.1
 replicas: 3
 args: [-c, /etc/nats.conf]
