@@ -142,6 +142,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 	switch {
 	case c == nil || isAboutService(c):
 		t.outage(harm)
+	case t.statements(c):
 	case len(c.Operations) > 0 && c.Event != 0 && c.Event == c.Operations[0].ReturnEvent:
 		t.end = c.Event
 		for _, m := range c.Moments {
