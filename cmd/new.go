@@ -16,13 +16,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/serve"
+	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/nodes/echo"
 )
 
 func (p program) newCommand() *cobra.Command {
 	source, client := "", ""
 	c := &cobra.Command{
-		Use:   "new NAME | new --program PATH | new --client DIR",
+		Use:   "new NAME | new COMPOSE-FILE | new --program PATH | new --client DIR",
 		Short: "test a program you have, or create a system of your own",
 		Long: `With --program, draft a scenario file for a program that you have: a Go main package, or a file in
 WebAssembly. The program runs unchanged on simulated machines, and comments in the file mark guesses.
@@ -30,11 +31,14 @@ PATH can also be an import path with a version.
 
 With --client, draft a program that carries out operations with the client library of a server.
 
+With a Compose file, draft a scenario file that runs its Go services on PostgreSQL and Redis.
+
 With a name, create a folder with a small system in Go: its code, scenarios, checks, mutants and tests.
 In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks and plays it.`,
 		Example: p.examples(
 			example{"new --program server", "write server.yaml for the package main in the folder server"},
 			example{"new --program example.com/db@v1.2.3 --client client", "write db.yaml, and a client program in the folder client"},
+			example{"new compose.yaml", "write a scenario for the services of this file"},
 			example{"new lock", "create the folder lock"},
 		),
 		Args: func(c *cobra.Command, args []string) error {
@@ -53,6 +57,9 @@ In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks 
 				return p.draft(c, source)
 			}
 			name := args[0]
+			if textfile.IsYAML(name) {
+				return p.draft(c, name)
+			}
 			if !isPackageName(name) {
 				return fmt.Errorf("%q cannot be the name of a system: expected lower case letters and digits, and none of %s",
 					name, strings.Join(reserved, ", "))
@@ -108,7 +115,7 @@ func (p program) draft(c *cobra.Command, source string, client ...string) error 
 	}
 	text, err := system.Import(append([]string{source}, client...)...)
 	if err == nil && text == nil {
-		err = fmt.Errorf("%s is not a program: expected a folder with package main, or a .wasm file", source)
+		err = fmt.Errorf("%s is not a program: expected a folder with package main, a .wasm file, or a Compose file", source)
 	}
 	if err != nil {
 		return err

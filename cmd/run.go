@@ -32,6 +32,7 @@ type settings struct {
 	length time.Duration // of the run, 0 for that of the scenario
 
 	calm        bool // without the faults of the scenario
+	real        bool // run the code of a Compose file
 	maxWaiting  int
 	experiments time.Duration // the length of those in the file
 	noFaults    []string      // why the file adds none
@@ -61,6 +62,7 @@ func (s *settings) registerChanges(c *cobra.Command) {
 	f.StringVar(&s.mutant, "mutant", "", "`NAME` inject a bug that a check must catch (orrery explain mutants), or none to remove the one in a file")
 	f.StringArrayVar(&s.faults, "fault", nil, "`FAULT` add a fault such as \"at 5s for 3s: isolate leader\"; can be repeated")
 	f.StringVar(&s.file, "faults", "", "`FILE` add the faults in a file: one per line, or Chaos Mesh documents")
+	f.BoolVar(&s.real, "real", false, "run the code of a Compose file on the installed PostgreSQL and Redis, instead of a model")
 	f.IntVar(&s.maxWaiting, "max-waiting", 0, "`N` stop a run in which more requests wait, to save memory (default 200000)")
 	f.StringArrayVar(&s.labels, "label", nil, "`LABEL` give a label to nodes, as in \"app=web: n1 n2\", so that faults can select them; can be repeated")
 }
@@ -110,7 +112,11 @@ func (s *settings) load(name string) (*scenarios.Scenario, scenarios.Options, er
 	if err != nil {
 		return nil, o, err
 	}
-	scenario, err := s.systems.Load(name)
+	load := s.systems.Load
+	if s.real {
+		load = s.systems.LoadReal
+	}
+	scenario, err := load(name)
 	if err == nil && o.For == 0 && s.experiments > scenario.Run {
 		o.For = s.experiments
 	}

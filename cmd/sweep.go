@@ -58,7 +58,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if err != nil {
 				return err
 			}
-			for _, n := range o.Notes {
+			for _, n := range slices.Concat(scenario.System.Notes, o.Notes) {
 				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", n)
 			}
 			sweep := scenarios.Sweep{Scenario: scenario, Options: o, From: from, To: to, Workers: workers, Stop: stop}

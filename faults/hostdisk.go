@@ -19,7 +19,7 @@ func (r *resolver) checkDisks(a *resolved) error {
 	}
 	for _, name := range slices.Concat(a.groups...) {
 		if hasHostDisk(r.cluster.World().Lookup(name)) {
-			return &Error{Word: name, Text: name + notOnDisk, Hint: "crash, kill, terminate, pause, slow and the faults of links and clocks reach it"}
+			return &Error{Word: name, Text: name + notOnDisk, Hint: "crashes, pauses and the faults of links and clocks reach it"}
 		}
 	}
 	return nil

@@ -205,7 +205,7 @@ func (r *Run) describe(out sim.Outcome, results []Result) *Report {
 	st := status(out, results)
 	rep := &Report{
 		Scenario: s.FullName(), Shows: s.Shows, System: s.System.Name, Nodes: r.Cluster.servers,
-		Seed: r.Options.Seed, Mutant: r.Cluster.mutant, Workload: s.Workload.Summary(), Notes: slices.Concat(s.versionNote(), s.startNote(), r.Options.Notes), Warnings: s.Warnings,
+		Seed: r.Options.Seed, Mutant: r.Cluster.mutant, Workload: s.Workload.Summary(), Notes: slices.Concat(s.System.Notes, s.versionNote(), s.startNote(), r.Options.Notes), Warnings: s.Warnings,
 		Status: st.String(), Expected: s.Expect.String(), At: out.At, Events: out.Event,
 		Checks: listed(results), results: results, status: st, storm: s.isStorm(), Stack: out.Stack, Command: r.command(),
 	}

@@ -54,6 +54,7 @@ type Scenario struct {
 	identity    runIdentity // of a saved run
 	describedBy []string    // the [System.Fields] of a described system
 	describer   *System     // the system that has read these fields
+	real        bool        // see [Catalog.LoadReal]
 	driven      *Driven     // nil unless the run drives itself
 
 	start *time.Duration // from which Faults, Storm and Run count; nil leaves it to [System.Ready]
@@ -113,7 +114,13 @@ func (s *Scenario) FullName() string {
 }
 
 // Argument returns the word that names the scenario on a command line: its file, or its full name.
-func (s *Scenario) Argument() string { return quoted(cmp.Or(s.File, s.FullName())) }
+// After [Catalog.LoadReal], the flag --real follows.
+func (s *Scenario) Argument() string {
+	if s.real && s.Seed == nil { // a saved run has a seed, and a file of its own
+		return quoted(s.File) + " --real"
+	}
+	return quoted(cmp.Or(s.File, s.FullName()))
+}
 
 // DefaultSeed returns the seed of the scenario, or 1.
 func (s *Scenario) DefaultSeed() uint64 {

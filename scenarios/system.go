@@ -41,6 +41,9 @@ type System struct {
 	// Results with different digests are never counted together.
 	Code string
 
+	// Notes stand in each report, such as the version of a real server.
+	Notes []string
+
 	Knobs []Knob
 	// Validate finds knobs that contradict each other or the number of servers, see
 	// [Contradictions]. It can be nil. Ranges are checked before.

@@ -5,6 +5,7 @@ package deploy
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -21,6 +22,10 @@ type Deployment struct {
 	Roles []Role
 	Front []string  // the kinds to which clients send their operations; nil means all
 	Date  time.Time // on the clocks of the programs when the run begins; zero keeps the default
+
+	Installed []*Installed
+	Promises  []*Promise
+	Notes     []string // for reports: what runs in place of an image, and what does not run
 
 	sizes []int // numbers of replicas among which a dense storm draws, if there is only one kind
 }
@@ -39,6 +44,11 @@ type Kind struct {
 	Memory   int64    // in bytes; 0 is the default of package wasm
 	Disk     int64    // in bytes; 0 is defaultDisk
 
+	// Only the services of a Compose file have these.
+	VerbatimArgs bool              // they have no placeholders
+	Folder       string            // in which the program starts; "" is the root
+	After        map[string]string // conditions for the first start, by service
+
 	RestartOnSuccess, RestartOnFailure bool
 	RestartAfter                       time.Duration
 }
@@ -47,6 +57,8 @@ type Kind struct {
 type Variable struct {
 	Name   string
 	Values []string // the first is the default; dense storms draw among all
+
+	Verbatim bool // it has no placeholders
 }
 
 // File is on the disk before the first start of a program.
@@ -141,6 +153,10 @@ func (k *Kind) digests() []string {
 	for _, f := range k.Files {
 		list = append(list, identity.Digest(f.Path, f.Content))
 	}
+	if k.After != nil { // the scenario file does not have these settings of a service
+		list = append(list, identity.Digest(fmt.Sprintf("%q %v %q %q %v", k.Args, k.Env, k.Hosts, k.Folder, k.After)),
+			identity.Digest(fmt.Sprint(k.Name, k.Replicas, k.RestartOnSuccess, k.RestartOnFailure, k.RestartAfter)))
+	}
 	return list
 }
 
@@ -159,7 +175,7 @@ func (d *Deployment) Extend(s *scenarios.System) {
 			s.Roles = append(s.Roles, scenarios.Role{Name: k.Name, Help: "the servers of this kind", Find: find, OptIn: true})
 		}
 	}
-	if names != nil {
+	if names = append(names, d.installedNames()...); names != nil {
 		s.Nodes, s.MinNodes = len(names), len(names)
 		s.Names = func(int, scenarios.Values) []string { return slices.Clone(names) }
 	}
@@ -193,6 +209,14 @@ func Identify(s *scenarios.System, kinds ...*Kind) {
 
 // MostMemory returns the bytes that a program of the kind can take.
 func (k *Kind) MostMemory() int64 { return cmp.Or(k.Memory, wasm.DefaultMemory) }
+
+// IdentifyInstalled adds the builds and the data of the installed servers to the digest of a system, and gives it the notes.
+func (d *Deployment) IdentifyInstalled(s *scenarios.System) {
+	for _, in := range d.Installed {
+		s.Code = identity.Digest(s.Code, in.Name, in.Server.Digest, fmt.Sprint(in.Hosts))
+	}
+	s.Notes = append(s.Notes, d.Notes...)
+}
 
 // kindOf returns the kind of a server, or nil.
 func (d *Deployment) kindOf(server string) *Kind {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/installed"
 	"github.com/orrery-sim/orrery/internal/wasm"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -17,12 +18,16 @@ type Running struct {
 	cluster *scenarios.Cluster
 	hosts   []wasm.Host
 	servers map[string]*server
+
+	instances map[string]*installed.Instance
+	audits    []*audit
 }
 
 // server is what a run knows of one machine.
 type server struct {
 	process  wasm.Process // the last one that it has started
 	upgraded bool
+	awaits   string          // the service that its first start has last waited for
 	roles    map[string]bool // of that process
 }
 
@@ -36,7 +41,7 @@ func runningIn(c *scenarios.Cluster) *Running { return c.State().(Holder).runnin
 // Place adds the servers of the cluster that are of one of the kinds. The function adjust can change the options of each.
 // The caller must store a [Holder] of the result as the state of the cluster.
 func (d *Deployment) Place(c *scenarios.Cluster, adjust func(server string, o *wasm.Options)) *Running {
-	r := &Running{Deployment: d, cluster: c, servers: map[string]*server{}}
+	r := &Running{Deployment: d, cluster: c, servers: map[string]*server{}, hosts: d.installedHosts()}
 	for _, name := range r.names() {
 		k := d.kindOf(name)
 		if k.Name != "" && k.Name != name {
@@ -49,6 +54,7 @@ func (d *Deployment) Place(c *scenarios.Cluster, adjust func(server string, o *w
 	for _, name := range r.names() {
 		r.place(name, adjust)
 	}
+	r.placeInstalled()
 	return r
 }
 
@@ -69,7 +75,10 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 	if k.Upgrade != nil {
 		code[true] = r.Code(k, true)
 	}
-	n := r.cluster.World().Node(name, func(p *sim.Proc) { code[s.upgraded].Boot(o)(p) })
+	n := r.cluster.World().Node(name, func(p *sim.Proc) {
+		r.awaitOthers(p, k, s)
+		code[s.upgraded].Boot(o)(p)
+	})
 	// A crash leaves what it leaves on ext4, which most servers have.
 	n.SetDisk(sim.DiskConfig{Capacity: cmp.Or(k.Disk, defaultDisk), Ext4: true})
 	if k.Name != "" {
@@ -98,16 +107,23 @@ func (r *Running) Options(k *Kind, node string, servers []string) wasm.Options {
 	expand := r.scope(node, servers).expand
 	o := wasm.Options{
 		RestartOnSuccess: k.RestartOnSuccess, RestartOnFailure: k.RestartOnFailure, RestartAfter: k.RestartAfter,
-		Hosts: r.hosts, Date: r.Date, Memory: k.Memory,
+		Hosts: r.hosts, Date: r.Date, Memory: k.Memory, Folder: k.Folder,
 	}
 	for _, arg := range k.Args {
-		o.Args = append(o.Args, expand(arg))
+		if !k.VerbatimArgs {
+			arg = expand(arg)
+		}
+		o.Args = append(o.Args, arg)
 	}
 	for _, v := range k.Env {
-		o.Env = append(o.Env, v.Name+"="+expand(r.cluster.Values[k.knob(v.Name)]))
+		value := r.cluster.Values[k.knob(v.Name)]
+		if !v.Verbatim {
+			value = expand(value)
+		}
+		o.Env = append(o.Env, v.Name+"="+value)
 	}
-	if len(k.Files) > 0 {
-		o.Files = &wasm.Installation{}
+	if len(k.Files) > 0 || k.Folder != "" {
+		o.Files = &wasm.Installation{Folder: k.Folder}
 	}
 	for _, f := range k.Files {
 		if !f.Verbatim {
@@ -132,6 +148,9 @@ func (r *Running) ServersOf(kind string) []string {
 func (r *Running) Situation(name string) string {
 	if p := r.servers[name].process; p != (wasm.Process{}) {
 		return p.Situation()
+	}
+	if other := r.servers[name].awaits; other != "" && r.kind(other) != nil {
+		return "It waits for " + other + ". " + r.Situation(r.kind(other).servers()[0])
 	}
 	return "Its program has not started"
 }

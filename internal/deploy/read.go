@@ -25,7 +25,7 @@ var ProgramFields = []string{"program", "args", "env", "restart", "files", "buil
 var kindFields = slices.Concat(ProgramFields, []string{"replicas", "upgrade", "disk", "hosts"})
 
 // FieldNames are the fields of a scenario file that [Reader.Deployment] reads.
-var FieldNames = slices.Concat(kindFields, []string{"programs", "front", "roles", "date"})
+var FieldNames = slices.Concat(kindFields, []string{"programs", "front", "roles", "date", "compose", "always", "finally"})
 
 // Reader reads fields of a scenario file, and collects all errors.
 type Reader struct {
@@ -51,7 +51,9 @@ func (r *Reader) Fail(n *yaml.Node, format string, args ...any) {
 // Deployment reads the servers. An error that concerns no field has the place at.
 func (r *Reader) Deployment(fields map[string]*yaml.Node, at *yaml.Node) *Deployment {
 	d := &Deployment{}
-	if n := fields["programs"]; n == nil {
+	if n := fields["compose"]; n != nil {
+		r.compose(n, fields, d)
+	} else if n := fields["programs"]; n == nil {
 		d.Kinds = []*Kind{r.Kind("", fields, at)}
 		d.sizes = r.replicas(fields["replicas"])
 		d.Kinds[0].Replicas = d.sizes[0]
@@ -63,7 +65,7 @@ func (r *Reader) Deployment(fields map[string]*yaml.Node, at *yaml.Node) *Deploy
 		}
 		r.programs(n, d)
 	}
-	if n := fields["front"]; n != nil {
+	if n := fields["front"]; n != nil && len(d.Kinds) > 0 {
 		for _, item := range alternatives(n) {
 			if d.Front = append(d.Front, item.Value); item.Value == "" || d.kind(item.Value) == nil {
 				r.Fail(item, "front: expected kinds of the field programs%s", suggest.Hint(item.Value, d.kindNames()))
@@ -80,6 +82,11 @@ func (r *Reader) Deployment(fields map[string]*yaml.Node, at *yaml.Node) *Deploy
 	}
 	if n := fields["date"]; n != nil {
 		d.Date = r.date(n)
+	}
+	for _, field := range []string{"always", "finally"} {
+		if n := fields[field]; n != nil {
+			r.promises(n, field, d)
+		}
 	}
 	return d
 }

@@ -19,10 +19,10 @@ var update = flag.Bool("update", false, "write the archive again")
 // examplesIn returns the example files below the folder docs of a tree.
 func examplesIn(t *testing.T, root string) fstest.MapFS {
 	t.Helper()
-	endings := strings.Fields(".conf .csv .edn .go .json .jsonl .mod .sum .txt .yaml .yml")
+	endings := strings.Fields(".conf .csv .edn .go .json .jsonl .mod .sql .sum .txt .yaml .yml")
 	tree, found := os.DirFS(root), fstest.MapFS{}
 	err := fs.WalkDir(tree, "docs", func(name string, _ fs.DirEntry, err error) error {
-		if err != nil || !slices.Contains(endings, path.Ext(name)) {
+		if err != nil || !slices.Contains(endings, path.Ext(name)) && path.Base(name) != "Dockerfile" {
 			return err
 		}
 		text, err := fs.ReadFile(tree, name)

@@ -39,6 +39,7 @@ func (d *draft) compose(path string, n *yaml.Node) error {
 		return err
 	}
 	expandAll(n, variables)
+	d.composed = true
 	file := struct{ Services yaml.Node }{*n} // the oldest version has no field for them
 	if !isOldCompose(n) {
 		if err := n.Decode(&file); err != nil {

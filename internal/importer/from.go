@@ -79,6 +79,7 @@ type draft struct {
 	entries      map[string]string // units that users call, and why
 	paths        map[string]*way   // of ingresses
 	kubernetes   bool
+	composed     bool              // one of the files is a Compose file
 	seen         []os.FileInfo     // files and folders that were read
 	owners       map[string]string // the first namespace of each name
 	configMaps   []configMap
@@ -306,6 +307,10 @@ func (d *draft) write() []byte {
 // head returns the first fields of the scenario file, once all that was left out is known.
 func (d *draft) head() string {
 	shows := fmt.Sprintf("The services of %s, a crash, and how they recover. Load and CPU times are guesses.", d.sourceList())
+	if d.composed {
+		shows = fmt.Sprintf("No code runs. This is a model of the services of %s, with guessed load and CPU times. --real runs the code.",
+			d.sourceList())
+	}
 	return fmt.Sprintf("# Drafted from %s. Comments say what is a guess.\nscenario: %s\nformat: %d\n%s",
 		d.sourceList(), cmp.Or(d.title, "app"), format.Scenario.Number, showsField(append([]string{shows}, d.summary()...)))
 }

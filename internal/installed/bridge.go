@@ -1,6 +1,7 @@
 package installed
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -32,7 +33,7 @@ type bridge struct {
 	opened   int      // the number of links so far
 	changed  sim.Cond // the bridge has something to do
 	advanced sim.Cond // a process has had a turn
-	answers  int      // the number of turns that have answered a client
+	answers  int      // the number of turns that have answered a client outside of a transaction
 	last     []string // lines that the server has printed
 }
 
@@ -92,7 +93,11 @@ func (b *bridge) setClock(p *sim.Proc) {
 	if b.preparing || b.port == nil {
 		sync = 0
 	}
-	b.group.setClock(startOfClock+p.Elapsed(), p.Now(), sync)
+	wall := p.Now()
+	if !b.Date.IsZero() {
+		wall = b.Date.Add(wall.Sub(sim.Epoch))
+	}
+	b.group.setClock(startOfClock+p.Elapsed(), wall, sync)
 }
 
 func (b *bridge) due(p *sim.Proc) (now []process, next time.Duration) {
@@ -110,6 +115,7 @@ func (b *bridge) accept(p *sim.Proc) {
 		}
 		l.conn = conn
 		conn.Watch(p, &b.changed)
+		conn.KeepAlive(p, b.server.keepAlive.idle, b.server.keepAlive.interval, b.server.keepAlive.count)
 	}
 }
 
@@ -235,11 +241,16 @@ func (b *bridge) limit() time.Duration {
 	return runningLimit
 }
 
+// inTransaction ends an answer of PostgreSQL while a transaction is open.
+const inTransaction = "Z\x00\x00\x00\x05T"
+
 // answer logs one line, whatever the decoder makes of the bytes. The hash of the run does not include its text.
 func (b *bridge) answer(p *sim.Proc, l *link, data []byte) {
 	l.out, l.busy = append(l.out, data...), 0
 	if done := l.decoder.Answer(data); l.conn != nil {
-		b.answers++
+		if !bytes.HasSuffix(data, []byte(inTransaction)) {
+			b.answers++
+		}
 		p.Log("%v", statement.Line{Client: l.conn.Peer(), Connection: l.number, Statements: done})
 	}
 }

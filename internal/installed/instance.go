@@ -15,6 +15,7 @@ const Check = "program"
 // Instance is a server in one world.
 type Instance struct {
 	Node *sim.Node
+	Date time.Time // on its clock when the world starts; zero is [sim.Epoch]
 
 	server    *Server
 	folder    string  // "" before the first boot

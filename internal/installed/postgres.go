@@ -45,6 +45,9 @@ func (s *Server) preparePostgres() (err error) {
 		turnTime: 100 * time.Microsecond,
 		decoder:  func() statement.Decoder { return &statement.Postgres{} },
 	}
+	s.keepAlive = keepAlive{ // the defaults are those of Linux
+		s.Spec.seconds("tcp_keepalives_idle", 7200), s.Spec.seconds("tcp_keepalives_interval", 75), s.Spec.number("tcp_keepalives_count", 9),
+	}
 	settings := slices.Clone(postgresDefaults)
 	for _, given := range s.Spec.Settings {
 		name := strings.ReplaceAll(strings.ToLower(given.Name), "-", "_")

@@ -44,6 +44,8 @@ func (s *Server) prepareRedis() (err error) {
 		turnTime: 20 * time.Microsecond,
 		decoder:  func() statement.Decoder { return &statement.Redis{} },
 	}
+	idle := s.Spec.seconds("tcp-keepalive", 300)
+	s.keepAlive = keepAlive{idle, max(idle/3, time.Second), 3} // as in anetKeepAlive
 	config, last := "", map[string]string{"appendfsync": "everysec"}
 	for _, given := range s.Spec.Settings {
 		name, value := strings.ToLower(given.Name), strings.ToLower(strings.Trim(given.Value, `"'`))

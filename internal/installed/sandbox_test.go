@@ -299,8 +299,8 @@ func TestScriptErrors(t *testing.T) {
 	db.Beside(func(p *sim.Proc) {
 		for text, want := range map[string]string{
 			"SELECT 1;\nSELECT 'é',\n  nothing FROM stock;":                 `a.sql:3:3: column "nothing" does not exist`,
-			"\\! touch " + b.folder + "/ran":                                `a.sql:1:1: Orrery does not run psql's command \!`,
-			"\\i " + b.folder + "/secret":                                   `a.sql:1:1: Orrery does not run psql's command \i`,
+			"\\! touch " + b.folder + "/ran":                                `a.sql:1:1: cannot run psql's command \!`,
+			"\\i " + b.folder + "/secret":                                   `a.sql:1:1: cannot run psql's command \i`,
 			"SELECT pg_read_file('" + b.folder + "/secret');":               "Permission denied",
 			"\\connect postgres\nSELECT * FROM stock;":                      `a.sql:2:15: relation "stock" does not exist`,
 			"\\restrict x\nVACUUM stock; VACUUM lists;\n\\c none\nSELECT 1": `a.sql:3:1: the server is down: database "none" does not exist`,

@@ -35,7 +35,7 @@ func (s Script) run(p *sim.Proc, in *Instance) error {
 			session.Close()
 			session, err = in.open(p, user, database)
 		case !ignored.MatchString(c.text):
-			err = errors.New("Orrery does not run psql's command " + words[0] + "\nhint: scripts can have SQL, COPY FROM stdin and \\connect")
+			err = errors.New("cannot run psql's command " + words[0] + "\nhint: scripts can have SQL, COPY FROM stdin and \\connect")
 		}
 		if err != nil {
 			if e := new(SQLError); errors.As(err, &e) && e.Position > 0 && e.Position <= len([]rune(c.text)) {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -61,8 +62,32 @@ type recipe struct {
 	turnTime time.Duration // the virtual CPU time of one turn
 	decoder  func() statement.Decoder
 
+	// keepAlive applies to the simulated connections, because the server has only Unix sockets.
+	keepAlive keepAlive
+
 	// appendSync is how often Redis would sync its append-only file in a thread, or 0.
 	appendSync time.Duration
+}
+
+// keepAlive has the arguments of [sim.Conn.KeepAlive].
+type keepAlive struct {
+	idle, interval time.Duration
+	count          int
+}
+
+// number returns the last value of a setting without the unit s, or else its default.
+func (s Spec) number(name string, preset int) int {
+	for _, given := range s.Settings {
+		n, err := strconv.Atoi(strings.Trim(given.Value, `"s`))
+		if strings.EqualFold(given.Name, name) && err == nil && n > 0 {
+			preset = n
+		}
+	}
+	return preset
+}
+
+func (s Spec) seconds(name string, preset int) time.Duration {
+	return time.Duration(s.number(name, preset)) * time.Second
 }
 
 // String returns a text such as "PostgreSQL 15.18".

@@ -107,6 +107,22 @@ func TestPostgresRecovers(t *testing.T) {
 	finish(t, w)
 }
 
+// A client that loses power keeps its locks until the server's probes fail.
+func TestKeepAliveFreesLocks(t *testing.T) {
+	s := *server(t, postgres)
+	s.keepAlive = keepAlive{2 * second, second, 3}
+	w := sim.New(sim.Config{})
+	defer w.Close()
+	db := s.Place(w, "db")
+	holder := w.Node("holder", func(p *sim.Proc) {
+		(&client{p: p, server: &s}).do("SELECT pg_advisory_lock(1)")
+		p.Sleep(time.Hour)
+	})
+	w.At(second, "crash", holder.Crash)
+	play(t, db, "waiter", step{at: second / 2, send: "SELECT pg_advisory_lock(1)", ends: 5 * second})
+	finish(t, w)
+}
+
 func TestRedisRecovers(t *testing.T) {
 	everySecond := []Setting{{"appendonly", "yes"}}
 	always := []Setting{{"appendonly", "yes"}, {"appendfsync", "always"}}
@@ -179,7 +195,10 @@ func TestRunsRepeat(t *testing.T) {
 		spec  Spec
 		steps [][]string
 		shows string
-	}{{postgres, sqlSteps, "could not serialize"}, {Spec{Kind: Redis, Settings: []Setting{{"appendonly", "yes"}}}, redisSteps, "saving started"}} {
+	}{
+		{postgres, sqlSteps, "could not serialize"},
+		{Spec{Kind: Redis, Settings: []Setting{{"appendonly", "yes"}}}, redisSteps, "saving started"},
+	} {
 		t.Run(string(c.spec.Kind), func(t *testing.T) {
 			hashes, results := map[uint64]bool{}, ""
 			for seed := range uint64(effort.Of(1, *seeds)) {

@@ -83,7 +83,8 @@ func (s *Session) Close() {
 	s.bridge.changed.Signal()
 }
 
-// AwaitAnswer blocks until the server has answered some client since the last call. It returns before the next turn.
+// AwaitAnswer blocks until the server has answered some client outside of a transaction since the last call.
+// It returns before the next turn, so the caller sees the state that the client has left.
 func (s *Session) AwaitAnswer() {
 	for s.seen == s.bridge.answers {
 		s.bridge.advanced.Wait(s.p)

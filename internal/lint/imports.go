@@ -16,7 +16,7 @@ var importRules = []rule{
 
 // core are the packages that all layers above the scenarios may import.
 const core = "sim sim/record checker/... faults/... scenarios/... internal/assertion internal/former internal/locate internal/suggest " +
-	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/local internal/stalls internal/firstnode"
+	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/local internal/stalls internal/statement internal/firstnode"
 
 // usersText are the packages that read and print users' text. Every package except the kernel may import them.
 const usersText = "internal/textfile/... internal/escape"
@@ -33,7 +33,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"scenarios/...", core, "scenarios work with any system, so they must not depend on a particular one"},
 	{"nodes", core + " nodes/*", "the list of all systems"},
 	{"nodes/systest", core + " sim/simtest internal/effort internal/golden internal/steady", "systest contains tests that all systems share"},
-	{"nodes/*", core + " nodes/* internal/wasm internal/deploy internal/gomodule internal/importer", "a system may import other systems, but not the list of all systems, nor the packages that display runs"},
+	{"nodes/*", core + " nodes/* internal/wasm internal/deploy internal/compose internal/gomodule internal/importer", "a system may import other systems, but not the list of all systems, nor the packages that display runs"},
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " telemetry/... tui/...", "the player gets the systems as an argument, so it must not import them"},
 	{"web", core + " web", "the page gets the systems as an argument, so it must not import them"},
@@ -41,10 +41,11 @@ var layers = []struct{ pkg, may, why string }{
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
 	{"internal/wasm", "sim internal/local internal/identity nodes/program/maelstrom", "the host of programs needs only a machine and its network"},
-	{"internal/deploy", core + " internal/wasm internal/gomodule", "it places programs, and knows nothing of their clients"},
+	{"internal/deploy", core + " internal/wasm internal/gomodule internal/compose internal/installed", "it places programs, and knows nothing of their clients"},
 	{"internal/serve/...", "", "users copy the loop of a client program"},
 	{"internal/gomodule", "", "it knows the go command, and nothing of the simulation"},
 	{"internal/installed", "sim internal/statement", "an installed server needs only a machine and its network"},
+	{"internal/compose", "", "it knows Compose files and Dockerfiles, and nothing of the simulation"},
 	{"internal/statement", "", "it knows two protocols, and nothing of the simulation"},
 	{"internal/traces", "", "it reads the files of other tools, and knows nothing of the simulation"},
 	{"internal/importer", core + " internal/traces", "it must not depend on a system or a view"},
@@ -100,6 +101,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"nodes/program", "go.yaml.in/yaml/v3 github.com/tidwall/gjson", "scenario files describe programs, and name parts of their JSON answers"},
 	{"internal/wasm", "github.com/tetratelabs/wazero", "it runs users' programs as WebAssembly"},
 	{"internal/deploy", "go.yaml.in/yaml/v3", "scenario files describe programs"},
+	{"internal/compose", "github.com/compose-spec/compose-go github.com/mattn/go-shellwords github.com/sirupsen/logrus", "it reads Compose files as Docker does"},
 	{"internal/installed", "golang.org/x/sys", "it starts servers and gives them turns with system calls of Linux"},
 	{"internal/chart", "gonum.org/v1/plot", "it draws charts"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},

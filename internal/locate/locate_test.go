@@ -120,3 +120,15 @@ func TestMovedFindsAllPrograms(t *testing.T) {
 		t.Errorf("the copy is\n%s%v", got, err)
 	}
 }
+
+func TestMovedFindsComposeFiles(t *testing.T) {
+	var file yaml.Node
+	if err := yaml.Unmarshal([]byte("compose: [compose.yaml, ../test.env]\n"), &file); err != nil {
+		t.Fatal(err)
+	}
+	top := file.Content[0].Content
+	top[1] = Moved([]field{{top[0], top[1]}}, "shop/a.yaml", "testdata/b.yaml")[0].Value
+	if got, err := yaml.Marshal(&file); string(got) != "compose: [../shop/compose.yaml, ../test.env]\n" {
+		t.Errorf("the copy is\n%s%v", got, err)
+	}
+}

@@ -34,6 +34,15 @@ func Program(path, file string) (found, hidden string) {
 	return path, ""
 }
 
+// File returns the path of another file that a scenario file names, seen from the current folder. It looks beside the
+// scenario file first.
+func File(path, file string) string {
+	if beside := filepath.Join(filepath.Dir(file), path); !filepath.IsAbs(path) && (exists(beside) || !exists(path)) {
+		return beside
+	}
+	return path
+}
+
 // nearFile looks for a program beside a file and above it. It does not leave the file's repository.
 func nearFile(path, file string) (string, bool) {
 	for dir := filepath.Dir(file); exists(dir); dir = filepath.Join(dir, "..") {
@@ -71,7 +80,13 @@ func (m mover) value(key string, n *yaml.Node) *yaml.Node {
 	switch {
 	case key == "program" || key == "upgrade":
 		moved.Value = m.path(n.Value)
-	case n.Kind == yaml.MappingNode && key != "env" && key != "roles": // their keys are the user's words
+	case key == "compose" && n.Kind == yaml.SequenceNode:
+		for i, item := range n.Content {
+			moved.Content[i] = m.value(key, item)
+		}
+	case key == "compose" && n.Kind == yaml.ScalarNode && !filepath.IsAbs(n.Value):
+		moved.Value = Relative(filepath.Dir(m.to), File(n.Value, m.from))
+	case n.Kind == yaml.MappingNode && !slices.Contains([]string{"env", "roles", "always", "finally"}, key): // their keys are the user's words
 		for i := 0; i+1 < len(n.Content); i += 2 {
 			inner := n.Content[i].Value
 			if key == "programs" {

@@ -31,7 +31,8 @@ var (
 		msg('Q', "begin; DELETE FROM t\x00") + msg('Q', "commit\x00") + msg('Q', "commit\x00") + msg('Q', "SELECT pg_sleep(9)\x00")
 	sqlAnswers = "N" + msg('R', i32(0)) + ready +
 		msg('1') + msg('t', i16(2), i32(typeText), i32(typeInt4)) + msg('T', i16(2), column(typeInt8), column(typeNumeric)) + ready +
-		msg('2') + msg('D', i16(2), sized(i32(0)+i32(4)), sized(i16(2)+i16(0)+i16(0x4000)+i16(2)+i16(12)+i16(500))) + msg('C', "SELECT 1\x00") + ready +
+		msg('2') + msg('D', i16(2), sized(i32(0)+i32(4)), sized(i16(2)+i16(0)+i16(0x4000)+i16(2)+i16(12)+i16(500))) +
+		msg('C', "SELECT 1\x00") + ready +
 		msg('1') + msg('2') + msg('E', "SERROR\x00Mdeadlock detected\x00\x00") + ready +
 		msg('C', "BEGIN\x00") + msg('C', "DELETE 3\x00") + ready + msg('C', "COMMIT\x00") + ready + msg('C', "ROLLBACK\x00") + ready
 

@@ -1,6 +1,7 @@
 package wasm
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"regexp"
@@ -59,6 +60,7 @@ type guest struct {
 	last           []string // lines that the program has printed, or the first ones of its crash
 	crashes        bool
 	ended          bool
+	succeeded      bool              // with exit status 0
 	node           *maelstrom.Node   // gets the lines of the standard output, or nil
 	receive        func(line string) // the same, for a client program
 }
@@ -67,6 +69,7 @@ func newGuest(p *sim.Proc, o *Options) *guest {
 	g := &guest{p: p, options: o, random: p.Rand("program"), port: firstPort, signals: &signals{}, stdout: &output{}, stderr: &output{}}
 	g.files = map[uint32]file{0: noInput{}, 1: g.stdout, 2: g.stderr, 3: &directory{}, signalFile: g.signals}
 	g.next, g.linuxState = 4, newLinuxState()
+	g.cwd = strings.Trim(o.Folder, "/")
 	p.Show(func() []sim.Field {
 		if len(g.last) == 0 {
 			return nil
@@ -272,7 +275,7 @@ func (g *guest) procExit(a []uint64) errno { panic(sys.NewExitError(uint32(a[0])
 func (g *guest) args() []string { return append([]string{g.p.Node().Name()}, g.options.Args...) }
 
 func (g *guest) env() []string {
-	env := slices.Concat([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=/"}, g.assertionsEnv(), g.options.Env)
+	env := slices.Concat([]string{"HOSTNAME=" + g.p.Node().Name(), "HOME=/", "PWD=" + cmp.Or(g.options.Folder, "/")}, g.assertionsEnv(), g.options.Env)
 	if g.options.Memory != 0 { // Go takes the first value of a variable
 		env = append(env, fmt.Sprintf("GOMEMLIMIT=%d", g.options.Memory/4*3))
 	}

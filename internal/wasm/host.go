@@ -127,6 +127,7 @@ type Options struct {
 	Args []string // after the program's name
 	Env  []string // "NAME=value"
 
+	Folder string        // in which the program starts; "" is the root
 	Files  *Installation // of this node, or nil
 	Hosts  []Host        // besides the names of the nodes
 	Date   time.Time     // when the world starts; zero keeps the default
@@ -151,6 +152,14 @@ type Process struct{ g *guest }
 // Situation says why clients may not reach the program.
 func (p Process) Situation() string { return p.g.situation() }
 
+// Listens reports whether the program has opened a port.
+func (p Process) Listens() bool {
+	return slices.ContainsFunc(p.g.sockets, func(s *socket) bool { return s.listens && s.family != familyUnix })
+}
+
+// Succeeded reports whether the program has ended with exit status 0.
+func (p Process) Succeeded() bool { return p.g.succeeded }
+
 // Boot returns the boot function of a node that runs the program.
 func (prog *Program) Boot(o Options) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
@@ -171,7 +180,7 @@ func (g *guest) end(status uint32) {
 	g.stdout.flush(g)
 	g.stderr.flush(g)
 	p, n, o := g.p, g.p.Node(), g.options
-	g.ended = true
+	g.ended, g.succeeded = true, status == 0
 	p.Print(fmt.Sprintf("exit status %d", status))
 	switch {
 	case n.Terminating():

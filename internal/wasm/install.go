@@ -11,6 +11,8 @@ import (
 // Installation has files that one node puts on its disk before the first start of its program, and again after the disk
 // was wiped. They are ordinary files from then on. The zero value has none.
 type Installation struct {
+	Folder string // it exists even without files
+
 	files []installedFile
 	done  bool
 }
@@ -45,11 +47,12 @@ func (in *Installation) install(p *sim.Proc) {
 }
 
 func (in *Installation) write(p *sim.Proc) error {
+	if err := makeFolders(p, strings.Trim(in.Folder, "/")); err != nil {
+		return err
+	}
 	for _, file := range in.files {
-		for dir := parent(file.name); dir != "" && dir != "tmp"; dir = parent(dir) {
-			if _, err := p.Open(dir + "/"); err != nil {
-				return err
-			}
+		if err := makeFolders(p, parent(file.name)); err != nil {
+			return err
 		}
 		f, err := p.Open(file.name)
 		if err != nil {
@@ -63,4 +66,13 @@ func (in *Installation) write(p *sim.Proc) error {
 		}
 	}
 	return p.SyncDir()
+}
+
+func makeFolders(p *sim.Proc, dir string) error {
+	for ; dir != "" && dir != "tmp"; dir = parent(dir) {
+		if _, err := p.Open(dir + "/"); err != nil {
+			return err
+		}
+	}
+	return nil
 }

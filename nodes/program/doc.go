@@ -92,6 +92,21 @@
 //
 // The command orrery new --program ./cmd/server drafts such a file.
 //
+// # Services on PostgreSQL and Redis
+//
+// A Compose file replaces the field program. Its services with build run as programs, and the images postgres and redis
+// are the servers that are installed on this machine. docs/08-your-services.md explains it.
+//
+//	compose: compose.yaml                     # or a list: later files override, and other names are files with variables
+//	programs:                                 # changes of its services
+//	  api: {env: {LOG_LEVEL: debug}}          # each variable is a knob, such as api.LOG_LEVEL
+//	  queue: {program: ./stand-in}            # in place of an image
+//	  frontend: none
+//	always:                                   # after each transaction, these queries return no rows
+//	  no stock is negative: SELECT * FROM stock WHERE n < 0
+//	finally:                                  # after the faults and the clients have ended
+//	  one leader: {db: SELECT * FROM leaders, rows: 1}
+//
 // # Maelstrom
 //
 // Programs for Maelstrom, such as solutions of the Gossip Glomers challenges, exchange messages through their

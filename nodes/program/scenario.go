@@ -59,6 +59,7 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 	}
 	r.CheckPlaceholders(r.servers, s)
 	r.checkClients(fields, s)
+	r.AddPromises(r.servers, s)
 	if len(r.Errors) == 0 {
 		r.build(fields, s)
 	}
@@ -77,7 +78,7 @@ func (r *parser) checkClients(fields map[string]*yaml.Node, s *scenarios.System)
 		if s.Worlds.Nodes != nil {
 			r.fail(fields["replicas"], "replicas: expected one number, because the workloads of Maelstrom depend on it")
 		}
-		for _, name := range []string{"http", "users", "stubs", "ready", "programs"} {
+		for _, name := range []string{"http", "users", "stubs", "ready", "programs", "compose"} {
 			if fields[name] != nil {
 				r.fail(fields[name], "a program has the field %q or the field maelstrom, not both", name)
 			}
@@ -90,6 +91,9 @@ func (r *parser) checkClients(fields map[string]*yaml.Node, s *scenarios.System)
 }
 
 func (r *parser) build(fields map[string]*yaml.Node, s *scenarios.System) {
+	if !r.Prepare(r.servers) {
+		return
+	}
 	for _, k := range r.servers.Kinds {
 		if !r.Build(k) {
 			return
@@ -106,6 +110,7 @@ func (r *parser) build(fields map[string]*yaml.Node, s *scenarios.System) {
 		}
 	}
 	deploy.Identify(s, kinds...)
+	r.servers.IdentifyInstalled(s)
 }
 
 // readMaelstrom comes after the number of replicas, because each is a target of the clients.

@@ -26,6 +26,9 @@ func Scenario(paths ...string) ([]byte, error) {
 		return nil, nil
 	}
 	path := paths[0]
+	if isCompose(path) {
+		return forCompose(path)
+	}
 	if textfile.Ext(path) == ".wasm" {
 		code, err := os.ReadFile(path)
 		if err != nil {

@@ -100,6 +100,9 @@ func (s *source) visit(n ast.Node) bool {
 		if m := jsonField.FindStringSubmatch(text); m != nil {
 			s.texts[m[1]] = true
 		}
+		if m := pattern.FindStringSubmatch(text); m != nil && !slices.Contains(s.routes, route{m[1], m[2]}) { // for a helper
+			s.routes = append(s.routes, route{m[1], m[2]})
+		}
 		if m := address.FindStringSubmatch(text); m != nil && !slices.Contains(s.ports, m[1]) {
 			s.ports = append(s.ports, m[1])
 		}
