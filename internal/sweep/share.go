@@ -164,18 +164,19 @@ func (c *crew) work(ctx context.Context) error {
 	return nil
 }
 
-// runBatch runs the seeds of a batch and publishes their results.
+// runBatch runs the seeds of a batch and publishes their results. If an answer to the server gets lost, the lease of the
+// batch ends and it runs again. Its results still count once.
 func (c *crew) runBatch(ctx context.Context, w scenarios.Worker, task jetstream.Msg) {
 	number, err := strconv.ParseUint(string(task.Data()), 10, 64)
 	if err != nil || number > c.last {
-		task.Term()
+		_ = task.Term()
 		return
 	}
 	done, end := context.WithCancel(ctx)
 	defer end()
 	go func() {
 		for done.Err() == nil {
-			task.InProgress()
+			_ = task.InProgress()
 			select {
 			case <-done.Done():
 			case <-time.After(batchLease / 4):
@@ -187,7 +188,7 @@ func (c *crew) runBatch(ctx context.Context, w scenarios.Worker, task jetstream.
 	for i := range min(batchSize, c.sweep.To-first+1) {
 		r, ok := w.Run(ctx, first+i)
 		if !ok {
-			task.Nak() // another process gets it at once
+			_ = task.Nak() // another process gets it at once
 			return
 		}
 		results = append(results, r)
@@ -197,9 +198,9 @@ func (c *crew) runBatch(ctx context.Context, w scenarios.Worker, task jetstream.
 		err = c.publishOnce(ctx, c.result(number), text)
 	}
 	if err == nil {
-		task.Ack()
+		_ = task.Ack()
 	} else if ctx.Err() == nil {
-		task.Nak()
+		_ = task.Nak()
 		c.refuse(err)
 	}
 }
@@ -249,7 +250,7 @@ func (c *crew) leave(ctx context.Context, finished bool) {
 		for end := time.Now().Add(batchLease); c.server.NumClients() > 1 && time.Now().Before(end) && ctx.Err() == nil; {
 			pause(ctx)
 		}
-		c.js.DeleteStream(ctx, c.name)
+		_ = c.js.DeleteStream(ctx, c.name) // the results have been read
 	}
 	c.close()
 }

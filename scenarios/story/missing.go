@@ -108,10 +108,10 @@ func (l *loss) sentence(answer *checker.Operation, server string) string {
 	} else if first.Op != "add-and-get" {
 		lacks += ", such as " + first.Input.String()
 	}
-	switch {
-	case first.Op == "add":
+	switch first.Op {
+	case "add":
 		return fmt.Sprintf("%s reads %s from %s, and the set lacks %s", answer.Client, answer.Key, server, lacks)
-	case first.Op == "enqueue":
+	case "enqueue":
 		return fmt.Sprintf("%s %s, and %s answers %s. No client ever gets %s", answer.Client, does(answer), server, got, lacks)
 	}
 	return fmt.Sprintf("%s %s, and %s answers %s, which lacks %s", answer.Client, does(answer), server, got, lacks)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 
 	"github.com/orrery-sim/orrery/telemetry/internal/scrape"
@@ -58,5 +59,5 @@ func (o *observed) values(name, label string) (list []string) {
 
 // identity returns the labels of a series with its name. Empty labels are no labels.
 func identity(s *scrape.Series) labels.Labels {
-	return labels.NewBuilder(labels.FromMap(s.Labels)).Set(labels.MetricName, s.Name).Labels()
+	return labels.NewBuilder(labels.FromMap(s.Labels)).Set(model.MetricNameLabel, s.Name).Labels()
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql/parser"
 
@@ -107,7 +108,7 @@ func (c *choice) missing(matchers []*labels.Matcher) (word, why string) {
 		return name, "there is no metric " + name + suggest.Hint(name, c.names())
 	}
 	for _, m := range matchers {
-		if m.Name == labels.MetricName || m.Matches("") {
+		if m.Name == model.MetricNameLabel || m.Matches("") {
 			continue
 		}
 		if fixed != nil && !slices.Contains(fixed, m.Name) {
@@ -148,7 +149,7 @@ func (c *choice) names() []string {
 
 func (c *choice) missingPattern(matchers []*labels.Matcher) (word, why string) {
 	for _, m := range matchers {
-		if m.Name == labels.MetricName && !slices.ContainsFunc(append(c.names(), alertsMetric), m.Matches) {
+		if m.Name == model.MetricNameLabel && !slices.ContainsFunc(append(c.names(), alertsMetric), m.Matches) {
 			return m.Name, "no metric has " + m.String()
 		}
 	}
