@@ -7,7 +7,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-var serverSeeds = flag.Uint64("servers", 0, "TestServers downloads and builds etcd and NATS, and runs this number of seeds of each scenario")
+var serverSeeds = flag.Uint64("servers", 0, "TestServers builds etcd and NATS, and runs this number of seeds of each scenario")
 
 // Each published bug shows within the seeds, and its control passes all of them.
 func TestServers(t *testing.T) {
