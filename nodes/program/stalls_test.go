@@ -124,8 +124,8 @@ func TestFilesWithoutStalls(t *testing.T) {
 	races(t)
 	for _, c := range []struct{ more, want string }{
 		{"seed: 1\norrery: v0.2.0", "0s"}, // a release without stalls saved it
-		{"objectives: [p99 < 10ms]", "0s"},
-		{"objectives: [p99 < 10ms]\nknobs: {stalls: 5ms}", "5ms"},
+		{"objectives: [p(99) < 10ms]", "0s"},
+		{"objectives: [p(99) < 10ms]\nknobs: {stalls: 5ms}", "5ms"},
 	}[:effort.Of(1, 3)] {
 		s, err := parse(racesFile + c.more)
 		if err != nil {
