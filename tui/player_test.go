@@ -184,7 +184,11 @@ func TestNewerFile(t *testing.T) {
 	if err := os.WriteFile(path, []byte("scenario: newer\nsystem: registers\norrery: v99.0.0\nfuture: 1\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	sit(t, "registers/calm", 1, 80, 24).keys(":", path, "enter").sees("unknown field", "use the newer one")
+	screen := sit(t, "registers/calm", 1, 80, 24).keys(":", path, "enter").screen()
+	words := strings.Join(strings.Fields(strings.ReplaceAll(screen, "║", "")), " ") // lines can break anywhere
+	if !strings.Contains(words, "unknown field") || !strings.Contains(words, "use the newer one") {
+		t.Errorf("the error or its hint is not on the screen:\n%s", screen)
+	}
 }
 
 // TestQuit: changes are not lost without a question.
