@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/risks"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -148,5 +149,5 @@ func riskShare(share float64) string {
 	if share == 0 {
 		return "-"
 	}
-	return fmt.Sprintf("%.3g%%", 100*share)
+	return scenarios.Measure{Value: share, Unit: scenarios.UnitShare}.Text()
 }

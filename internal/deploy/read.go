@@ -15,10 +15,11 @@ import (
 	"github.com/orrery-sim/orrery/internal/gomodule"
 	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// ProgramFields describe any program, also that of the clients.
+// ProgramFields describe any program, including the client program.
 var ProgramFields = []string{"program", "args", "env", "restart", "files", "build-tags", "memory"}
 
 // kindFields describe a kind of server. They stand at the top of the file, or under a name in the field programs.
@@ -356,16 +357,7 @@ func (r *Reader) entries(n *yaml.Node, field, example string, read func(key, val
 		r.Fail(n, "%s: expected a mapping, such as %s", field, example)
 		return
 	}
-	seen := map[string]bool{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key := n.Content[i]
-		if seen[key.Value] {
-			r.Fail(key, "%s is given twice", key.Value)
-			continue
-		}
-		seen[key.Value] = true
-		read(key, n.Content[i+1])
-	}
+	yamlfile.Pairs(n, read, func(key *yaml.Node) { r.Fail(key, "%s is given twice", key.Value) })
 }
 
 // Fields returns the fields of a mapping by their names. Others than the known ones are errors.

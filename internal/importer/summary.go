@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // summary returns the lines with which a run of the draft begins: the calls, and the number of things left out.
@@ -37,7 +39,7 @@ func (d *draft) summary() []string {
 
 func (d *draft) leftSummary() []string {
 	if n := len(d.left) + len(d.others); n > 0 {
-		return []string{fmt.Sprintf("Left out: %s, which the draft of orrery import lists at its end.", count(n, "thing"))}
+		return []string{fmt.Sprintf("Left out: %s, which the draft of orrery import lists at its end.", record.Count(n, "thing"))}
 	}
 	return nil
 }

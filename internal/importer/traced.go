@@ -11,6 +11,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/format"
 	"github.com/orrery-sim/orrery/internal/traces"
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // traced is a draft whose calls, times and load come from traces. Configurations add replicas and policies.
@@ -65,7 +66,7 @@ func (t *traced) write(latencies string) []byte {
 	fmt.Fprintf(b, "scenario: %s\nformat: %d\n", cmp.Or(t.title, "app"), format.Scenario.Number)
 	t.left = append(t.left, t.omissions()...)
 	shows := fmt.Sprintf("The services of %s, a crash, and how they recover. Calls, times and load come from %s.",
-		sources, count(t.Traces, "trace"))
+		sources, record.Count(t.Traces, "trace"))
 	fmt.Fprint(b, showsField(append([]string{shows}, t.leftSummary()...)))
 	peak := t.Recordings[len(t.Recordings)-1]
 	t.writeApplication(b, peak, t.kubernetes)
@@ -122,7 +123,7 @@ func (t *traced) writeService(b *bytes.Buffer, s *traces.Service, kubernetes boo
 	}
 	u.writeSettings(b)
 	for _, q := range s.Requests {
-		fmt.Fprintf(b, "    %s:    # %s\n", q.Name, count(q.Samples, "sample"))
+		fmt.Fprintf(b, "    %s:    # %s\n", q.Name, record.Count(q.Samples, "sample"))
 		for _, step := range q.Steps {
 			fmt.Fprintf(b, "      - %s\n", step)
 		}
@@ -180,13 +181,6 @@ func (d *draft) sourceList() string {
 		return strings.Join(d.sources, ", ")
 	}
 	return fmt.Sprintf("%s and %d more files", strings.Join(d.sources[:most-1], ", "), len(d.sources)-most+1)
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return strconv.Itoa(n) + " " + noun + "s"
 }
 
 func threeDigits(x float64) string {

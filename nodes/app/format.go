@@ -13,6 +13,7 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -82,16 +83,7 @@ func (r *reader) pairs(n *yaml.Node, what string, f func(key, value *yaml.Node))
 		r.fail(n, "%s, expected a mapping", what)
 		return
 	}
-	seen := map[string]bool{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key := n.Content[i]
-		if seen[key.Value] {
-			r.fail(key, "%s is given twice", key.Value)
-			continue
-		}
-		seen[key.Value] = true
-		f(key, n.Content[i+1])
-	}
+	yamlfile.Pairs(n, f, func(key *yaml.Node) { r.fail(key, "%s is given twice", key.Value) })
 }
 
 // read reads an application. The fields are users, defaults and services.
