@@ -79,7 +79,7 @@ func splitImage(image string) (name, tag string) {
 // IsPostgres reports whether the service runs the official image of PostgreSQL.
 func (s *Service) IsPostgres() bool { return s.Package == "" && s.ImageName() == "postgres" }
 
-// IsRedis reports whether the service runs the official image of Redis, or that of its fork Valkey.
+// IsRedis reports whether the service runs the official image of Redis or of its fork Valkey.
 func (s *Service) IsRedis() bool {
 	return s.Package == "" && (s.ImageName() == "redis" || s.ImageName() == "valkey/valkey")
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/mattn/go-shellwords"
 )
 
-// stage is what a stage of a Dockerfile has, as far as that shows without running it.
+// stage describes a stage of a Dockerfile, as far as its text shows.
 type stage struct {
 	name, base          string
 	folder              string

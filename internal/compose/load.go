@@ -28,7 +28,7 @@ import (
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
-// Load reads Compose files, of which later ones override earlier ones. Paths that do not end in .yaml or .yml are files
+// Load reads Compose files. A later file overrides an earlier file. Paths that do not end in .yaml or .yml are files
 // with variables. Without such a path, the variables are those of the file .env beside the first Compose file.
 // The variables of this process do not count, because a run must be the same on every machine.
 func Load(paths ...string) (*Project, error) {

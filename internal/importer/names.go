@@ -133,7 +133,7 @@ func (d *draft) readConfigMap(o *object, n *yaml.Node) error {
 	return nil
 }
 
-// omitUnusedConfigMaps reports those that give no container its variables.
+// omitUnusedConfigMaps reports the ConfigMaps from which no container takes variables.
 func (d *draft) omitUnusedConfigMaps() {
 	for _, m := range d.configMaps {
 		if !m.used {

@@ -21,7 +21,7 @@ type Cluster struct {
 	Pods         []Pod // without those that are deleted
 }
 
-// Machine runs pods. Its name is that of its kubelet's node.
+// Machine runs pods. It is named after its kubelet's node.
 type Machine struct {
 	Name    string
 	Lost    bool

@@ -19,7 +19,7 @@ type request struct {
 	async  []*call
 }
 
-// call is what the visits of a request ask of one endpoint.
+// call collects all calls from one request to one endpoint.
 type call struct {
 	to       endpoint
 	callers  int      // visits that make it
