@@ -34,7 +34,7 @@ type composed struct {
 
 // compose reads a Compose file, with the variables in the file .env beside it, or in one that has its name.
 func (d *draft) compose(path string, n *yaml.Node) error {
-	variables, err := environment(path)
+	variables, err := d.environment(path)
 	if err != nil {
 		return err
 	}
@@ -109,11 +109,11 @@ func pairsOf(n *yaml.Node) (list []setting) {
 }
 
 // environment returns the variables for a Compose file.
-func environment(path string) (map[string]string, error) {
+func (d *draft) environment(path string) (map[string]string, error) {
 	variables := map[string]string{}
 	dir := path[:strings.LastIndex(path, "/")+1]
 	for _, name := range []string{dir + ".env", strings.TrimSuffix(path, filepath.Ext(path)) + ".env"} {
-		text, err := textfile.Read(name)
+		text, err := d.text(name)
 		if placed := new(textfile.Error); errors.As(err, &placed) {
 			return nil, err
 		}

@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,32 +20,33 @@ import (
 const standardInput = "-"
 
 // readPath adds a file, or the files of a folder. Above lists the folders whose kustomizations have led here.
-func (d *draft) readPath(path string, above []os.FileInfo) error {
+func (d *draft) readPath(path string, above []string) error {
 	if path == standardInput {
 		return d.readInput()
 	}
-	info, err := os.Stat(path)
+	info, err := fs.Stat(d.disk, path)
 	if err != nil {
 		return err
 	}
-	switch same := func(other os.FileInfo) bool { return os.SameFile(info, other) }; {
-	case slices.ContainsFunc(above, same):
+	id := d.disk.identify(path)
+	switch {
+	case slices.Contains(above, id):
 		return fmt.Errorf("%s: its kustomization includes itself", path)
-	case slices.ContainsFunc(d.seen, same):
+	case slices.Contains(d.seen, id):
 		return nil
 	case info.IsDir():
-		d.seen = append(d.seen, info)
-		return d.readFolder(path, append(slices.Clone(above), info))
+		d.seen = append(d.seen, id)
+		return d.readFolder(path, append(slices.Clone(above), id))
 	}
-	isTraces, err := d.spans.ReadFile(path)
+	isTraces, err := d.spans.ReadFile(d.disk, path)
 	if isTraces {
 		d.sources = append(d.sources, printable(filepath.Base(path)))
 	}
 	if isTraces || err != nil {
 		return err
 	}
-	d.seen = append(d.seen, info)
-	text, err := textfile.Read(path)
+	d.seen = append(d.seen, id)
+	text, err := d.text(path)
 	if err != nil {
 		return err
 	}
@@ -65,8 +67,8 @@ func (d *draft) readInput() error {
 }
 
 // readFolder adds the files of a folder, and then those of its subfolders. It does not follow links to folders.
-func (d *draft) readFolder(path string, above []os.FileInfo) error {
-	entries, err := os.ReadDir(path)
+func (d *draft) readFolder(path string, above []string) error {
+	entries, err := fs.ReadDir(d.disk, path)
 	if err != nil {
 		return err
 	}
@@ -112,8 +114,8 @@ func contents(entries []os.DirEntry) (names []string) {
 }
 
 // kustomize adds the local resources of a kustomization. It applies none of its changes, and reports each.
-func (d *draft) kustomize(file string, above []os.FileInfo) error {
-	text, err := textfile.Read(file)
+func (d *draft) kustomize(file string, above []string) error {
+	text, err := d.text(file)
 	if err != nil {
 		return err
 	}
@@ -139,7 +141,7 @@ func (d *draft) kustomize(file string, above []os.FileInfo) error {
 			}
 			for _, resource := range resources {
 				path := filepath.Join(folder, resource.Value)
-				if _, err := os.Stat(path); err != nil {
+				if _, err := fs.Stat(d.disk, path); err != nil {
 					leave(resource, "a resource that is remote or missing")
 				} else if err := d.readPath(path, above); err != nil {
 					return err

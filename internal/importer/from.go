@@ -11,12 +11,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"testing/fstest"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -32,17 +32,33 @@ import (
 
 // Files returns a scenario file for the application that some files describe. A path can be a folder, or - for
 // standard input. The result is nil if no file is of a known kind.
-func Files(paths ...string) ([]byte, error) { return filesFor(nil, paths) }
+func Files(paths ...string) ([]byte, error) { return filesFor(nil, machine{}, paths) }
 
 // For returns [Files] for the system that runs the drafts. A draft from traces then shows the latencies of its model
 // beside the recorded ones.
 func For(system *scenarios.System) func(paths ...string) ([]byte, error) {
-	return func(paths ...string) ([]byte, error) { return filesFor(system, paths) }
+	return func(paths ...string) ([]byte, error) { return filesFor(system, machine{}, paths) }
 }
 
-func filesFor(system *scenarios.System, paths []string) ([]byte, error) {
+// Texts is like [For], but gets the contents of files by their names, which can have folders. It reads no other file.
+func Texts(system *scenarios.System, files map[string][]byte) ([]byte, error) {
+	m := memory{fstest.MapFS{}}
+	var paths []string
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		m.files[m.identify(name)] = &fstest.MapFile{Data: files[name]}
+		if top, _, _ := strings.Cut(m.identify(name), "/"); !slices.Contains(paths, top) && !strings.HasPrefix(top, ".") {
+			paths = append(paths, top)
+		}
+	}
+	return filesFor(system, m, paths)
+}
+
+func filesFor(system *scenarios.System, files disk, paths []string) ([]byte, error) {
+	if len(paths) == 0 {
+		return nil, nil
+	}
 	d := &draft{services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{}, subsets: map[string]map[string]string{}, others: map[string]*other{}}
-	d.owners = map[string]string{}
+	d.disk, d.owners = files, map[string]string{}
 	for _, path := range paths {
 		if err := d.readPath(path, nil); err != nil {
 			return nil, err
@@ -69,6 +85,7 @@ const machines = 3 // of Kubernetes
 
 // draft is an application in the making.
 type draft struct {
+	disk         disk
 	title, file  string
 	sources      []string
 	units        []*unit
@@ -80,7 +97,7 @@ type draft struct {
 	paths        map[string]*way   // of ingresses
 	kubernetes   bool
 	composed     bool              // one of the files is a Compose file
-	seen         []os.FileInfo     // files and folders that were read
+	seen         []string          // files and folders that were read
 	owners       map[string]string // the first namespace of each name
 	configMaps   []configMap
 	environments []func()          // they need all ConfigMaps
@@ -181,6 +198,15 @@ func serviceName(text string) string {
 
 func (d *draft) leave(line int, format string, args ...any) {
 	d.left = append(d.left, printable(fmt.Sprintf("%s:%d: ", d.file, line)+fmt.Sprintf(format, args...)))
+}
+
+// inFile returns a function that calls f as a part of the file that is read now, so that its reports name this file.
+func (d *draft) inFile(f func()) func() {
+	file := d.file
+	return func() {
+		d.file = file
+		f()
+	}
 }
 
 // omit reports something that many files have. Only its first line is shown, and how often it comes.

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -36,8 +37,20 @@ func ErrorAfter(file string, before []byte, text string) *Error {
 }
 
 // Read returns the content of a file as [Decode] does.
-func Read(path string) ([]byte, error) {
-	f, err := os.Open(path)
+func Read(path string) ([]byte, error) { return ReadFrom(Machine{}, path) }
+
+// Machine is the files of this machine. Unlike other file systems, it takes every path that the operating system takes.
+type Machine struct{}
+
+// Open opens a file for reading.
+func (Machine) Open(path string) (fs.File, error) { return os.Open(path) }
+
+// Stat does not open the file, which would block on a pipe.
+func (Machine) Stat(path string) (fs.FileInfo, error) { return os.Stat(path) }
+
+// ReadFrom is [Read] for a file of a file system.
+func ReadFrom(files fs.FS, path string) ([]byte, error) {
+	f, err := files.Open(path)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
-	"os"
+	"io/fs"
 	"strings"
 	"time"
 
@@ -109,11 +109,11 @@ func (r *Reader) add(traceID string, s span) error {
 
 // ReadFile adds the spans of a file, which can be compressed with gzip. It returns false if the file is not one of traces.
 // It leaves a pipe alone, because no other reader could try it afterwards.
-func (r *Reader) ReadFile(path string) (bool, error) {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+func (r *Reader) ReadFile(files fs.FS, path string) (bool, error) {
+	if info, err := fs.Stat(files, path); err != nil || !info.Mode().IsRegular() {
 		return false, err
 	}
-	text, file, err := open(path)
+	text, file, err := open(files, path)
 	if err != nil {
 		return false, err
 	}
@@ -125,7 +125,7 @@ func (r *Reader) ReadFile(path string) (bool, error) {
 	}
 	s := newStream(text)
 	if err := s.each(func() error { return read(s) }); err != nil {
-		return true, placed(path, s.offset(), err)
+		return true, placed(files, path, s.offset(), err)
 	}
 	return true, nil
 }
@@ -149,8 +149,8 @@ func (r *Reader) readerFor(head []byte) func(*stream) error {
 }
 
 // open returns the text of a file, and the file to close.
-func open(path string) (*bufio.Reader, io.Closer, error) {
-	file, err := os.Open(path)
+func open(files fs.FS, path string) (*bufio.Reader, io.Closer, error) {
+	file, err := files.Open(path)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -165,8 +165,8 @@ func open(path string) (*bufio.Reader, io.Closer, error) {
 }
 
 // placed gives an error the line and column of an offset. It reads the file again, so that good files pay nothing.
-func placed(path string, offset int64, cause error) error {
-	text, file, err := open(path)
+func placed(files fs.FS, path string, offset int64, cause error) error {
+	text, file, err := open(files, path)
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // node is a span with its children. Times are milliseconds since the start of the trace.
@@ -93,7 +95,7 @@ func read(t testing.TB, texts ...string) (*Model, error) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if found, err := r.ReadFile(path); err != nil || !found {
+		if found, err := r.ReadFile(textfile.Machine{}, path); err != nil || !found {
 			return nil, err
 		}
 	}
@@ -355,7 +357,7 @@ func BenchmarkImport(b *testing.B) {
 			recorder{count: spans / spansOfPage, every: time.Millisecond, trace: page}.write(file)
 			for b.Loop() {
 				r := &Reader{}
-				if _, err := r.ReadFile(file.Name()); err != nil {
+				if _, err := r.ReadFile(textfile.Machine{}, file.Name()); err != nil {
 					b.Fatal(err)
 				}
 				if _, err := r.Learn(func(service string) (string, int) { return service, 0 }, nil); err != nil {
