@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"regexp"
 	"strings"
 
 	"github.com/orrery-sim/orrery/scenarios"
@@ -18,9 +17,6 @@ import (
 
 //go:embed page
 var files embed.FS
-
-// modules are the scripts of the page. Each comes after those that it imports.
-var modules = []string{"dom", "link", "record", "pace", "look", "engine", "stage", "timeline", "player", "story", "compare", "lesson", "app"}
 
 // Recording is a run with its record.
 type Recording struct {
@@ -44,7 +40,7 @@ func (r *Recording) WriteRun(out io.Writer, s *scenarios.Scenario) error {
 
 // write writes a page that opens with the recording. If it is not alone, the simulator lies beside it.
 func (r *Recording) write(out io.Writer, c Catalog, alone bool) error {
-	style, err := files.ReadFile("page/style.css")
+	style, err := joinedStyles()
 	if err != nil {
 		return err
 	}
@@ -56,7 +52,7 @@ func (r *Recording) write(out io.Writer, c Catalog, alone bool) error {
 	if err != nil {
 		return err
 	}
-	script, err := joined()
+	script, err := joinedScripts()
 	if err != nil {
 		return err
 	}
@@ -78,7 +74,7 @@ func (r *Recording) write(out io.Writer, c Catalog, alone bool) error {
 		Catalog       Catalog
 		Record        *Recording
 		Alone         bool
-	}{policy(string(style), script), "Orrery: " + report.Scenario, template.CSS(style), template.JS(script), o, c, r, alone})
+	}{policy(style, script), "Orrery: " + report.Scenario, template.CSS(style), template.JS(script), o, c, r, alone})
 }
 
 // policy allows the page only its own style and script, and what that script starts. So a text that gets
@@ -92,29 +88,4 @@ func policy(style, script string) string {
 		"default-src 'none'", "img-src data:", "base-uri 'none'", "form-action 'none'", "worker-src blob:",
 		"style-src " + hash(style), "script-src 'strict-dynamic' 'wasm-unsafe-eval' " + hash(script),
 	}, "; ")
-}
-
-var (
-	imports = regexp.MustCompile(`(?m)^import (.*) from '\./(.*)\.js';$`)
-	exports = regexp.MustCompile(`(?m)^export (?:async )?(?:const|class|function) ([\w$]+)`)
-)
-
-// joined returns the modules as one script, because a page that is opened from a folder cannot import others.
-// Each module becomes a function that returns its exports.
-func joined() (string, error) {
-	var b strings.Builder
-	for _, name := range modules {
-		text, err := files.ReadFile("page/" + name + ".js")
-		if err != nil {
-			return "", err
-		}
-		var names []string
-		for _, m := range exports.FindAllStringSubmatch(string(text), -1) {
-			names = append(names, m[1])
-		}
-		body := imports.ReplaceAllString(string(text), "const $1 = _$2;")
-		body = exports.ReplaceAllStringFunc(body, func(line string) string { return strings.TrimPrefix(line, "export ") })
-		fmt.Fprintf(&b, "const _%s = (() => {\n%s\nreturn { %s };\n})();\n", name, body, strings.Join(names, ", "))
-	}
-	return b.String(), nil
 }

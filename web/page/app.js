@@ -1,4 +1,5 @@
 // The page: its views, its links and its keys.
+// @ts-nocheck
 import { Compare } from './compare.js';
 import { $, data, h } from './dom.js';
 import { Lesson } from './lesson.js';

@@ -1,4 +1,5 @@
 // What a setting costs: the same scenario and seeds with several values, side by side.
+// @ts-nocheck
 import { $, h, svg, took } from './dom.js';
 import { Engine } from './engine.js';
 import { find, format } from './link.js';

@@ -1,4 +1,5 @@
 // Elements are made here, and nowhere from text: what comes from a link or a file is never read as HTML.
+// @ts-nocheck
 
 /** visible escapes control characters, and those that would turn the direction of the text behind them. */
 export const visible = text => text.replace(/(?![\n\t])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu,
@@ -14,12 +15,24 @@ function make(element, attributes, children) {
   return element;
 }
 
-/** h makes an HTML element. Functions in the attributes are event handlers. */
+/** @typedef {Node | string | null | undefined} Child */
+/** @typedef {Record<string, string | number | boolean | null | undefined | ((event: never) => unknown)>} Attributes */
+
+/**
+ * h makes an HTML element. Functions in the attributes are event handlers.
+ * @type {<K extends keyof HTMLElementTagNameMap>(tag: K, attributes?: Attributes, ...children: (Child | Child[])[]) =>
+ *   HTMLElementTagNameMap[K]}
+ */
 export const h = (tag, attributes = {}, ...children) => make(document.createElement(tag), attributes, children);
 
-/** svg makes an SVG element. */
+/**
+ * svg makes an SVG element.
+ * @type {<K extends keyof SVGElementTagNameMap>(tag: K, attributes?: Attributes, ...children: (Child | Child[])[]) =>
+ *   SVGElementTagNameMap[K]}
+ */
 export const svg = (tag, attributes = {}, ...children) => make(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 
+/** @type {(id: string) => HTMLElement} */
 export const $ = id => document.getElementById(id);
 
 /** data reads what the page carries, or null. */

@@ -1,5 +1,6 @@
 // The simulator, in workers, and the records of runs. They lie beside the page in scripts, since a page that was
 // opened from a folder may read nothing else. These scripts call orreryEngine and orreryRun.
+// @ts-nocheck
 import { data } from './dom.js';
 import { same } from './link.js';
 

@@ -1,4 +1,5 @@
 // Lessons: a question first, then the run, then the answer with its number.
+// @ts-nocheck
 import { $, h } from './dom.js';
 import { format } from './link.js';
 

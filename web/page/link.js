@@ -1,4 +1,5 @@
 // Links. A link holds all that a run depends on, and the moment to show.
+// @ts-nocheck
 
 const VIEWS = ['story', 'compare', 'lesson'];
 const FORMAT = 1; // see docs/formats.md

@@ -5,6 +5,7 @@
 //   running and waiting       its requests, one square for each
 //   hits and misses           the share of reads that a cache answers
 // Of other fields, it shows the first two as text.
+// @ts-nocheck
 import { DOWN, LIMPING } from './record.js';
 
 export const CELLS = 7;

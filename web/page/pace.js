@@ -1,4 +1,5 @@
 // Time for people: slow in a scene, a pause to read, fast between two scenes.
+// @ts-nocheck
 
 const SCENE = 5, READ = 1.8, TRAVEL = 1.4, NEAR = 0.8; // seconds
 const smooth = x => x * x * (3 - 2 * x);

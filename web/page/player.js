@@ -1,4 +1,5 @@
 // The player: it gets the record of a run, and moves through it. The views tell it what to show.
+// @ts-nocheck
 import { $, data, took } from './dom.js';
 import { Engine, recording, warm } from './engine.js';
 import { Pace } from './pace.js';

@@ -1,5 +1,6 @@
 // The record of a run, and what was true in it at any moment. Times are in microseconds. The rows are
 // described in web/record.go.
+// @ts-nocheck
 
 /** after returns the index of the first row whose column is greater than t. */
 function after(rows, t, column = 0) {
@@ -14,11 +15,12 @@ function after(rows, t, column = 0) {
 export const DOWN = 1, LIMPING = 2; // conditions of nodes and links
 
 export class Record {
-  to = 0; nodes = []; end = null;
+  to = 0; nodes = []; end = null; parts = [];
   shapes = []; states = []; links = []; traffic = []; messages = []; ops = [];
 
   /** add takes the next part of the record. */
   add(part) {
+    this.parts.push(part);
     for (const n of part.nodes ?? []) {
       this.nodes.push(n);
       this.states.push([]);

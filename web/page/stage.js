@@ -1,5 +1,6 @@
 // The picture of the cluster. Servers of one kind stand in a ring, with the clients around them. If there are
 // services that call each other, each is a card with its servers, and requests run from left to right.
+// @ts-nocheck
 import { svg } from './dom.js';
 import { CELLS, legend, look, recent, together } from './look.js';
 import { DOWN } from './record.js';

@@ -1,4 +1,5 @@
 // The text beside the picture: the scenario and its settings, what people have changed, and the story.
+// @ts-nocheck
 import { $, h, visible } from './dom.js';
 import { Engine } from './engine.js';
 import { find, format, listed, same, sound } from './link.js';

@@ -1,4 +1,5 @@
 // The time line: answers per second, faults, sentences, and the moment on display.
+// @ts-nocheck
 import { svg, took } from './dom.js';
 
 const HEIGHT = 92, BASE = 62, TOP = 14;
