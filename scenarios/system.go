@@ -11,6 +11,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/scenarios/picture"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -80,6 +81,10 @@ type System struct {
 	// Measure returns the system's own measures of a finished run, always with the same
 	// names in the same order. It can be nil.
 	Measure func(r *Run) []Measure
+	// Picture returns the state of the system now, in the shapes that players draw, the most telling first. All calls of a
+	// run must return the same kinds in the same order. It can mark what the story follows, and must not change anything.
+	// Only players call it, at any moment, also before the servers have started. It can be nil.
+	Picture func(c *Cluster, follows Subject) []picture.Shape
 
 	// Replaces has systems of earlier releases that this one has replaced. A catalog finds them by name, so that
 	// their scenario files still run, but does not list them.

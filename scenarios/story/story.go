@@ -174,7 +174,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 			}
 		}
 	}
-	return &scenarios.Story{Sentences: t.best(), Rule: report.Reason}
+	return &scenarios.Story{Sentences: t.best(), Rule: report.Reason, Follows: subjectOf(c)}
 }
 
 // crashed finds the node in the outcome of a run whose program has panicked.
