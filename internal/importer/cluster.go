@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
@@ -254,6 +256,7 @@ func (d *draft) workload(name string, o *object, n *yaml.Node) {
 	}
 	u := d.add(&unit{name: name, namespace: o.Metadata.Namespace})
 	u.labels, u.account = o.Spec.Template.Metadata.Labels, o.Spec.Template.Spec.Account
+	defer d.writeLabels(u, n.Line) // last
 	image := ""
 	if c := o.Spec.Template.Spec.Containers; len(c) > 0 {
 		image = c[0].Image
@@ -295,6 +298,26 @@ func (d *draft) workload(name string, o *object, n *yaml.Node) {
 				u.settings = append(u.settings, limit)
 			}
 		}
+	}
+}
+
+// writeLabels adds the settings for the labels and the namespace of a unit's pods.
+func (d *draft) writeLabels(u *unit, line int) {
+	if err := podspec.CheckNamespace(u.namespace); err == nil {
+		u.set("namespace", u.namespace, "")
+	} else if u.namespace != "" {
+		d.leave(line, "%s: %v", u.name, err)
+	}
+	var pairs []string
+	for _, name := range slices.Sorted(maps.Keys(u.labels)) {
+		if err := (podspec.Label{Name: name, Value: u.labels[name]}).Check(u.name); err != nil {
+			d.leave(line, "%s: %v", u.name, err)
+			continue
+		}
+		pairs = append(pairs, name+": "+u.labels[name])
+	}
+	if len(pairs) > 0 {
+		u.set("labels", "{"+strings.Join(pairs, ", ")+"}", "")
 	}
 }
 

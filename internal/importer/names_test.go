@@ -68,7 +68,7 @@ func TestFolders(t *testing.T) {
 				"kustomization.yaml":      "resources: [base, https://example.com/more]\nreplicas: [{name: api, count: 9}]",
 				"base/kustomization.yaml": "resources: [api.yaml]", "base/api.yaml": api, "base/unlisted.yaml": web,
 			},
-			[]string{"services:\n  api:\n    replicas: 2\n    serve: [1ms]    # a guess\nfaults", ":2: replicas; for all of it: kubectl kustomize",
+			[]string{"services:\n  api:\n    replicas: 2\n    labels: {app: api}\n    serve: [1ms]    # a guess\nfaults", ":2: replicas; for all of it: kubectl kustomize",
 				":1: a resource that is remote or missing"},
 		},
 		"a kustomization that loops": {

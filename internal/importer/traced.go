@@ -136,7 +136,8 @@ var podSettings = []string{"scale", "disruption", "stateful"}
 // keeps reports whether a configured setting applies to a traced service. Recorded times already show the speed of its
 // cores and the hits of its cache, and a store has other settings than a service.
 func (t *traced) keeps(u *unit, key string) bool {
-	return key == "replicas" || u.is == "" && !slices.Contains([]string{"cores", "speed", "keep", "items", "collapse"}, key)
+	return key == "replicas" || key == "labels" || key == "namespace" ||
+		u.is == "" && !slices.Contains([]string{"cores", "speed", "keep", "items", "collapse"}, key)
 }
 
 // omissions lists what the traces and the configurations have, but the model lacks.

@@ -16,7 +16,7 @@ var importRules = []rule{
 
 // core are the packages that all layers above the scenarios may import.
 const core = "sim sim/record checker/... faults/... scenarios/... internal/assertion internal/former internal/locate internal/suggest " +
-	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/local internal/stalls internal/statement internal/firstnode"
+	"internal/budget internal/crash internal/format internal/identity internal/inventory internal/podspec internal/local internal/stalls internal/statement internal/firstnode"
 
 // usersText are the packages that read and print users' text. Every package except the kernel may import them.
 const usersText = "internal/textfile/... internal/escape"
@@ -51,7 +51,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/importer", core + " internal/traces", "it must not depend on a system or a view"},
 	{"internal/risks internal/museum internal/class internal/chart internal/reference", core, "this machinery must not depend on a system or a view"},
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
-	{"internal/crash internal/format internal/inventory internal/local internal/firstnode", "", "every layer above the kernel uses them"},
+	{"internal/crash internal/format internal/inventory internal/podspec internal/local internal/firstnode", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
 	{"internal/stalls", "sim checker faults", "scenarios, the shrinker and stories use it"},
 	{"internal/crashpoints/points", "sim faults", "simtest uses it"},

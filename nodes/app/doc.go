@@ -87,7 +87,8 @@
 // "request delay 100ms stock.count stock".
 //
 // The name of the service is also the label app of its replicas, by which most Chaos Mesh experiments
-// select pods. The field labels adds others: labels: {stock: {app.kubernetes.io/component: storage}}.
+// select pods. A service can name others, and its namespace: stock: {labels: {tier: storage}, namespace: shop}.
+// Pods also have the labels machine and revision.
 //
 // # Promises
 //

@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/nodes/kit"
@@ -38,6 +39,7 @@ type service struct {
 	to       *request         // processes the events of a queue, or nil
 	key      *yaml.Node       // its name in the file
 	broken   bool             // it has errors, so some of its requests may be missing
+	labels   []podspec.Label  // of its replicas, with their namespace
 	former   overrides
 }
 
@@ -221,7 +223,9 @@ func (r *reader) service(key, value *yaml.Node) {
 		case "of", "to":
 			r.fields[s][key.Value] = value
 		default:
-			own = append(own, key, value)
+			if !r.readLabels(s, key, value) {
+				own = append(own, key, value)
+			}
 		}
 	})
 	if s.store != nil {

@@ -75,6 +75,7 @@ func (r *run) placeKube() {
 			d.Program, d.StatefulSet, d.Starts = servers{pods{r, s}}, kube.StatefulSet{Policy: "ordered", First: 1}, 3*time.Second
 			d.Disruption = kube.Amount{N: 1}
 		}
+		d.Spec.Labels = s.labels
 		list = append(list, d)
 	}
 	m := kube.Mutants{StaleCache: r.StaleCache, RoundsUp: r.RoundsUp, ForgetsPod: r.ForgetsPod}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -49,6 +50,31 @@ faults: ["at 2s: do deploy web", "at 4s for 1s: kill `+target+`"]
 run: 6s`, nil)
 		if report.Skipped != nil || report.Actions != 2 {
 			t.Errorf("%s: %d actions, skipped %v", target, report.Actions, report.Skipped)
+		}
+	}
+}
+
+// Pods have the labels of their service, their machine and their revision, also those that a rollout creates.
+func TestLabels(t *testing.T) {
+	r, _ := execute(t, `
+users: {web.page: 2/s}
+kubernetes: {machines: 1}
+services:
+  web: {namespace: shop, labels: {app: front, app.kubernetes.io/name: web}, page: [db.read]}
+  db: {is: database, labels: {tier: storage}}
+faults: [at 1s: do deploy web]
+run: 8s`, nil)
+	for node, labels := range map[string]string{
+		"web-1":     "service=web app=front app.kubernetes.io/name=web namespace=shop machine=machine-1 revision=1",
+		"web-2":     "service=web app=front app.kubernetes.io/name=web namespace=shop kubernetes.io/hostname=kubelet-1 revision=2",
+		"db-1":      "app=db tier=storage namespace= machine=machine-1",
+		"kubelet-1": "machine=machine-1",
+	} {
+		for label := range strings.FieldsSeq(labels) {
+			name, want, _ := strings.Cut(label, "=")
+			if got := r.cluster.World().Lookup(node).Label(name); got != want {
+				t.Errorf("%s has the label %s=%s, expected %s", node, name, got, want)
+			}
 		}
 	}
 }

@@ -168,6 +168,9 @@ func (a *app) deploy(c *scenarios.Cluster, values scenarios.Values, injected mut
 			if s.store != nil {
 				c.World().Lookup(name).SetLabel("component", "database")
 			}
+			for _, l := range s.labels {
+				c.World().Lookup(name).SetLabel(l.Name, l.Value)
+			}
 		}
 		if counter := s.counter(s.name); counter != "" {
 			c.World().Node(counter, r.bootCounter(s))

@@ -3,10 +3,12 @@ package kube
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -37,6 +39,7 @@ type Deployment struct {
 	Request            int           // of CPU time, in thousandths of a core
 	Least, Most        int           // limits of the autoscaler; Most is 0 without one
 	Target             int           // of the autoscaler: usage in percent of the request
+	Spec               podspec.Spec
 
 	version  int
 	next     int           // the version that it should have
@@ -130,7 +133,7 @@ func Place(w *sim.World, c Config, m Mutants, deployments []*Deployment, tell fu
 	w.Node(ControlPlane, k.control)
 	for _, m := range k.machines {
 		m.View = k.View
-		w.Node(m.name, func(p *sim.Proc) { k.kubelet(p, m) })
+		labelMachine(w.Node(m.name, func(p *sim.Proc) { k.kubelet(p, m) }), m.name)
 	}
 	return k
 }
@@ -289,10 +292,26 @@ func (k *Cluster) add(d *Deployment, pod *Pod) *sim.Node {
 		})
 	}
 	pod.boot = 1
-	n.SetLabel("service", d.Name)
-	n.SetLabel("app", d.Name)
+	d.label(n, pod)
 	n.Supervise()
 	return n
+}
+
+// label gives the node of a pod its labels. One with a stable name can get another machine and revision.
+func (d *Deployment) label(n *sim.Node, pod *Pod) {
+	n.SetLabel(podspec.LabelService, d.Name)
+	n.SetLabel("app", d.Name)
+	for _, l := range d.Spec.Labels {
+		n.SetLabel(l.Name, l.Value)
+	}
+	n.SetLabel(podspec.LabelRevision, strconv.Itoa(pod.version+1))
+	labelMachine(n, pod.machine)
+}
+
+// labelMachine notes that a node is on the machine of a kubelet.
+func labelMachine(n *sim.Node, kubelet string) {
+	n.SetLabel(podspec.LabelMachine, "machine-"+strings.TrimPrefix(kubelet, "kubelet-"))
+	n.SetLabel(podspec.LabelHostname, kubelet)
 }
 
 func (d *Deployment) isBroken(pod *Pod) bool { return pod.version > 0 && pod.version == d.broken }

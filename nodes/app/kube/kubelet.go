@@ -114,6 +114,7 @@ func (k *Cluster) start(p *sim.Proc, m *machine, c *container, pod *Pod) {
 		k.Twin.Event = p.World().Events()
 	}
 	c.node, pod.host, pod.boot = n, m.name, n.Incarnation()+1
+	c.label(n, pod)
 	k.restart(c)
 }
 
