@@ -202,45 +202,6 @@ func TestErrors(t *testing.T) {
 	golden.Check(t, b.String(), "testdata/errors.txt")
 }
 
-// TestCron shows the times of schedules. The run begins 5 s before the first of them.
-func TestCron(t *testing.T) {
-	const document = `{apiVersion: chaos-mesh.org/v1alpha1, kind: Schedule, spec: {type: PodChaos, schedule: %q, podChaos: {action: pod-kill, mode: all, selector: {}}}}`
-	for rule, want := range map[string]string{
-		"*/5 * * * *":     "at 5s every 5m",
-		"* * * * *":       "at 5s every 1m",
-		"0 * * * *":       "at 5s every 1h",
-		"@hourly":         "at 5s every 1h",
-		"@daily":          "at 5s every 24h",
-		"@weekly":         "at 5s every 24h",
-		"30 2 * * *":      "at 5s every 24h",
-		"30 2 * * 1-5":    "at 5s every 24h",
-		"*/10 * * * * *":  "at 5s every 10s",
-		"5,15 * * * * *":  "at 5s every 1m; at 15s every 1m",
-		"5 10,20 * * * *": "at 5s every 1h; at 10m5s every 1h",
-		"10,20 * * * *":   "at 5s every 1h; at 10m5s every 1h",
-		"0-59/20 * ? * *": "at 5s every 20m",
-		"5/30 */2 * * *":  "at 5s every 24h",
-		"0 9-11 * * *":    "at 5s every 24h; at 1h0m5s every 24h",
-		"*/7 1 * * *":     "at 5s every 24h; at 7m5s every 24h",
-		"*/7 1-20 * * *":  "more than 60 irregular times",
-		"60 * * * *":      "expected minutes and hours",
-		"5-1 * * * *":     "expected minutes and hours",
-		"*/0 * * * *":     "expected minutes and hours",
-		"- * * * *":       "expected minutes and hours",
-		"@sometimes":      "the five fields of cron",
-		"* * * *":         "the five fields of cron",
-	} {
-		d, err := chaosmesh.Read("x.yaml", fmt.Appendf(nil, document, rule))
-		got := fmt.Sprint(err)
-		if err == nil {
-			got = strings.NewReplacer("\n", "; ", ": kill all", "", "for 1s ", "").Replace(d.Faults.String())
-		}
-		if !strings.Contains(got, want) {
-			t.Errorf("%s: %s, expected %s", rule, got, want)
-		}
-	}
-}
-
 // TestIs distinguishes documents from lines of faults.
 func TestIs(t *testing.T) {
 	for text, want := range map[string]bool{

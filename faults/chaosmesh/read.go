@@ -211,11 +211,11 @@ func (r *reader) document(n *yaml.Node) {
 	before := len(r.faults)
 	switch kind.Value {
 	case "Schedule":
-		if s := r.schedule(spec); s != nil {
+		if s := r.schedule(spec, false); s != nil {
 			r.repeat(s, r.begin, forever)
 		}
 	case "Workflow":
-		r.workflow(spec)
+		r.workflow(spec, r.begin)
 	default:
 		if x := r.experiment(kind.Value, spec); x != nil {
 			r.add(x, x.when(r.begin, x.duration))
@@ -310,14 +310,20 @@ const (
 )
 
 func (r *reader) add(x *experiment, when faults.When) {
+	if x.step != nil {
+		r.addAt(x.spec, fmt.Sprintf("%s:%d:%d", r.file, x.spec.Line, x.spec.Column), faults.Fault{When: when, Step: x.step})
+	}
+}
+
+// addAt adds a fault with its place. An error is placed at the node.
+func (r *reader) addAt(n *yaml.Node, place string, f faults.Fault) {
 	switch {
-	case x.step == nil || len(r.faults) > maxFaults:
+	case len(r.faults) > maxFaults:
 		return
 	case len(r.faults) == maxFaults:
-		r.fail(x.spec, "the file has more than %d faults", maxFaults)
-	case max(when.At, when.Every, when.Until.Time) > latest:
-		r.fail(x.spec, "the experiment has a time above %v", latest)
+		r.fail(n, "the file has more than %d faults", maxFaults)
+	case max(f.At, f.Every, f.Until.Time) > latest:
+		r.fail(n, "the experiment has a time above %v", latest)
 	}
-	r.faults = append(r.faults, faults.Fault{When: when, Step: x.step})
-	r.places = append(r.places, fmt.Sprintf("%s:%d:%d", r.file, x.spec.Line, x.spec.Column))
+	r.faults, r.places = append(r.faults, f), append(r.places, place)
 }

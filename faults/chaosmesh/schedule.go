@@ -2,7 +2,6 @@ package chaosmesh
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -32,206 +31,133 @@ func (r *reader) addExperiments(f fields, found func(kind string, spec *yaml.Nod
 	return f
 }
 
-// schedule is a Schedule.
+// schedule is a Schedule. Its times count from when it is applied.
 type schedule struct {
-	experiment *experiment
-	rule       *yaml.Node
-	times      []recurrence
-	forbid     bool // a repetition never begins before the previous one has ended
+	rule  *yaml.Node
+	job   job
+	times []recurrence
 }
 
-// schedule reads a Schedule. It returns nil after an error.
-func (r *reader) schedule(spec *yaml.Node) *schedule {
-	var x *experiment
-	var rule, typ *yaml.Node
-	kind, forbid := "", true
-	r.mapping(spec, "a Schedule", r.addExperiments(fields{
-		"schedule":     func(v *yaml.Node) { rule = v },
-		"type":         func(v *yaml.Node) { typ = v },
-		"historyLimit": skip, "startingDeadlineSeconds": skip,
-		"concurrencyPolicy": func(v *yaml.Node) { forbid = r.oneOf(v, "Forbid", "Allow") != "Allow" },
-	}, func(k string, v *yaml.Node) { kind, x = k, r.experiment(k, v) }))
+// job is an experiment or a workflow that begins at time 0.
+type job struct {
+	faults faults.Schedule
+	places []string
+	length time.Duration // until Chaos Mesh counts it as finished; it can be forever
+}
+
+// capture returns the faults that add adds, and takes them out of the result again.
+func (r *reader) capture(add func() (length time.Duration)) job {
+	before := len(r.faults)
+	j := job{length: add()}
+	j.faults, j.places = slices.Clone(r.faults[before:]), slices.Clone(r.places[before:])
+	r.faults, r.places = r.faults[:before], r.places[:before]
+	return j
+}
+
+// schedule reads a Schedule. That of a template cannot have a workflow. It returns nil after an error.
+func (r *reader) schedule(spec *yaml.Node, inTemplate bool) *schedule {
+	var rule, typ, body *yaml.Node
+	kind, errors := "", len(r.errs)
+	policy := concurrency{forbid: true}
+	known := r.addExperiments(fields{
+		"schedule":          func(v *yaml.Node) { rule = v },
+		"type":              func(v *yaml.Node) { typ = v },
+		"historyLimit":      skip,
+		"concurrencyPolicy": func(v *yaml.Node) { policy.forbid = r.oneOf(v, "Forbid", "Allow") != "Allow" },
+		"startingDeadlineSeconds": func(v *yaml.Node) {
+			policy.deadline = time.Duration(r.upTo(v, int(latest/time.Second))) * time.Second
+		},
+	}, func(k string, v *yaml.Node) { kind, body = k, v })
+	if !inTemplate {
+		known["workflow"] = func(v *yaml.Node) { kind, body = "Workflow", v }
+	}
+	r.mapping(spec, "a Schedule", known)
 	switch {
 	case rule == nil || typ == nil:
 		r.fail(spec, "a Schedule needs schedule and type")
 		return nil
+	case meaningless[typ.Value] != "":
+		r.fail(typ, "type %s has no meaning here: %s", typ.Value, meaningless[typ.Value])
+		return nil
 	case kind != typ.Value:
 		r.fail(typ, "type is %s, but the experiment is %q", kindName(typ), kind)
 		return nil
-	case x == nil:
+	}
+	s := &schedule{rule: rule, job: r.job(kind, body)}
+	if len(r.errs) > errors {
 		return nil
 	}
-	return &schedule{x, rule, r.recurrences(rule), forbid}
+	policy.length = s.job.length
+	s.times = r.recurrences(rule, policy)
+	return s
+}
+
+// job reads what a Schedule starts.
+func (r *reader) job(kind string, spec *yaml.Node) job {
+	return r.capture(func() time.Duration {
+		if kind == "Workflow" {
+			return r.workflow(spec, 0)
+		}
+		x := r.experiment(kind, spec)
+		if x == nil {
+			return 0
+		}
+		r.add(x, x.when(0, x.duration))
+		switch {
+		case x.lasts > 0:
+			return 0 // a kill is finished at once
+		case x.duration == 0:
+			return forever
+		}
+		return x.duration
+	})
 }
 
 // repeat adds the faults of a Schedule that is applied at a time and ends at another.
 func (r *reader) repeat(s *schedule, begin, end time.Duration) {
-	x, rule := s.experiment, s.rule
-	if x.lasts == 0 && x.duration == 0 && len(s.times) > 0 {
-		r.note(rule, "the experiment has no duration: it begins once and does not end")
-		r.add(x, x.when(begin+s.times[0].first, 0))
-		return
-	}
-	if s.forbid && len(s.times) > 1 && x.lasts == 0 && x.duration > time.Minute {
-		r.note(rule, "concurrencyPolicy Forbid is ignored: the experiment can begin again before it has ended")
-	}
-	for _, t := range s.times {
-		period := t.period
-		if s.forbid && x.lasts == 0 && x.duration > period {
-			period *= (x.duration + period - 1) / period
-			r.note(rule, "concurrencyPolicy Forbid: the experiment lasts %v, so it repeats every %v", amountOf(x.duration), amountOf(period))
-		}
+	for i, t := range s.times {
 		first := begin + t.first
 		if first >= end {
-			r.note(rule, "the schedule ends before the experiment begins")
+			if i == 0 {
+				r.note(s.rule, "the schedule ends before the experiment begins")
+			}
 			continue
 		}
-		when := x.when(first, x.duration)
-		when.Every = period
-		if end < forever {
-			when.Until = faults.Trigger{Time: end}
-		}
-		r.add(x, when)
-	}
-}
-
-// recurrence is a first time and an interval.
-type recurrence struct{ first, period time.Duration }
-
-const day = 24 * 60 * 60 // in seconds
-
-// recurrences reads a rule: "@every 5s", or the fields of cron. A first field for seconds is optional.
-func (r *reader) recurrences(v *yaml.Node) []recurrence {
-	rule, ok := r.scalar(v, `a rule such as "@every 5s" or "*/5 * * * *"`)
-	if !ok {
-		return nil
-	}
-	if every, ok := strings.CutPrefix(rule, "@every "); ok {
-		period := r.duration(&yaml.Node{Kind: yaml.ScalarNode, Value: strings.TrimSpace(every), Line: v.Line, Column: v.Column})
-		if period == 0 {
-			return nil
-		}
-		return []recurrence{{period, period}}
-	}
-	if long, ok := map[string]string{
-		"@hourly": "0 * * * *", "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@weekly": "0 0 * * 0",
-		"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
-	}[rule]; ok {
-		rule = long
-	}
-	parts := strings.Fields(rule)
-	if len(parts) == 5 {
-		parts = append([]string{"0"}, parts...)
-	}
-	if len(parts) != 6 {
-		r.fail(v, `%s, expected "@every 5s", "@hourly", "@daily" or the five fields of cron`, kindName(v))
-		return nil
-	}
-	seconds, ok1 := cronField(parts[0], 60)
-	minutes, ok2 := cronField(parts[1], 60)
-	hours, ok3 := cronField(parts[2], 24)
-	if !ok1 || !ok2 || !ok3 {
-		r.fail(v, `%s, expected minutes and hours such as *, 5, 1,2, 1-5 or */5`, kindName(v))
-		return nil
-	}
-	if slices.ContainsFunc(parts[3:], func(f string) bool { return f != "*" && f != "?" }) {
-		r.note(v, "%s: the run is on a day that matches", v.Value)
-	}
-	const most = 60
-	list := dailyRecurrences(seconds, minutes, hours, most)
-	if list == nil {
-		r.fail(v, "%s has more than %d irregular times a day", kindName(v), most)
-	}
-	return list
-}
-
-// dailyRecurrences turns the times of a day into as few recurrences as possible, or nil if that is more
-// than most. Documents are applied at midnight, and the first time comes after that.
-func dailyRecurrences(seconds, minutes, hours []int, most int) []recurrence {
-	first := func(at, period int) recurrence {
-		if at == 0 {
-			at = period
-		}
-		return recurrence{time.Duration(at) * time.Second, time.Duration(period) * time.Second}
-	}
-	var ofHour, times []int
-	for _, m := range minutes {
-		for _, s := range seconds {
-			ofHour = append(ofHour, m*60+s)
-		}
-	}
-	for _, h := range hours {
-		for _, s := range ofHour {
-			times = append(times, h*60*60+s)
-		}
-	}
-	gap := day / len(times)
-	regular := gap*len(times) == day
-	for i, t := range times {
-		regular = regular && t == times[0]+i*gap
-	}
-	var list []recurrence
-	switch {
-	case regular:
-		return []recurrence{first(times[0], gap)}
-	case len(hours) == 24 && len(minutes) == 60:
-		for _, s := range seconds {
-			list = append(list, first(s, 60))
-		}
-	case len(hours) == 24 && len(ofHour) <= most:
-		for _, s := range ofHour {
-			list = append(list, first(s, 60*60))
-		}
-	case len(times) <= most:
-		for _, t := range times {
-			list = append(list, first(t, day))
-		}
-	}
-	return list
-}
-
-// cronField reads a list of numbers, ranges and steps below a bound. It returns them in order.
-func cronField(s string, bound int) (list []int, ok bool) {
-	included := make([]bool, bound)
-	for part := range strings.SplitSeq(s, ",") {
-		span, stepText, hasStep := strings.Cut(part, "/")
-		step := 1
-		if hasStep {
-			n, err := strconv.Atoi(stepText)
-			if err != nil || n < 1 || n > bound {
-				return nil, false
+		for j, f := range s.job.faults {
+			parts := []faults.When{f.When}
+			if t.period > 0 {
+				parts = unroll(f.When) // a fault has only one interval
 			}
-			step = n
-		}
-		from, to := 0, bound-1
-		if span != "*" {
-			first, last, isRange := strings.Cut(span, "-")
-			a, err := strconv.Atoi(first)
-			if err != nil {
-				return nil, false
-			}
-			if from = a; !isRange && !hasStep {
-				to = a
-			}
-			if isRange {
-				b, err := strconv.Atoi(last)
-				if err != nil {
-					return nil, false
+			for _, when := range parts {
+				if when.At += first; when.Until.Time > 0 {
+					when.Until.Time += first
 				}
-				to = b
+				if t.period > 0 {
+					when.Every, when.Times = t.period, t.count
+				}
+				if end < forever {
+					when.Until = faults.Trigger{Time: end}
+				}
+				r.addAt(s.rule, s.job.places[j], faults.Fault{When: when, Step: f.Step})
 			}
 		}
-		if from < 0 || to >= bound || from > to {
-			return nil, false
+	}
+}
+
+// unroll returns each repetition of a fault of a workflow that ends.
+func unroll(w faults.When) (list []faults.When) {
+	if w.Until.Time == 0 {
+		return []faults.When{w}
+	}
+	for at := w.At; at < w.Until.Time && len(list) <= maxFaults; at += w.Every {
+		lasts := w.Until.Time - at
+		if w.For > 0 {
+			lasts = min(lasts, w.For)
 		}
-		for i := from; i <= to; i += step {
-			included[i] = true
+		list = append(list, faults.When{At: at, For: lasts})
+		if w.Every == 0 || len(list) == w.Times {
+			break
 		}
 	}
-	for i, yes := range included {
-		if yes {
-			list = append(list, i)
-		}
-	}
-	return list, true
+	return list
 }

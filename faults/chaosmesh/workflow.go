@@ -28,8 +28,9 @@ type workflow struct {
 	steps     int
 }
 
-// workflow reads a Workflow. Every step has a known time, so the result is independent faults.
-func (r *reader) workflow(spec *yaml.Node) {
+// workflow reads a Workflow. Every step has a known time, so the result is independent faults. It returns when
+// the workflow ends.
+func (r *reader) workflow(spec *yaml.Node, begin time.Duration) (end time.Duration) {
 	w := &workflow{r: r}
 	var entry *yaml.Node
 	r.mapping(spec, "a Workflow", fields{
@@ -46,17 +47,18 @@ func (r *reader) workflow(spec *yaml.Node) {
 	})
 	if entry == nil || len(w.templates) == 0 {
 		r.fail(spec, "a Workflow needs entry and templates")
-		return
+		return begin
 	}
 	if len(r.errs) > 0 {
-		return // wrong steps have no times
+		return begin // wrong steps have no times
 	}
-	w.run(entry, r.begin, forever)
+	end = w.run(entry, begin, forever)
 	for _, t := range w.templates {
 		if !t.used {
 			r.note(t.node, "template %s is never used", t.name)
 		}
 	}
+	return end
 }
 
 var templateTypes = append([]string{"Serial", "Parallel", "Suspend", "Schedule", "Task", "StatusCheck"}, experimentKinds...)
@@ -69,7 +71,7 @@ func (r *reader) template(n *yaml.Node) *template {
 		"templateType":         func(v *yaml.Node) { t.kind = v },
 		"deadline":             func(v *yaml.Node) { t.deadline = r.duration(v) },
 		"children":             func(v *yaml.Node) { t.children = r.list(v) },
-		"schedule":             func(v *yaml.Node) { t.has, t.schedule = "Schedule", r.schedule(v) },
+		"schedule":             func(v *yaml.Node) { t.has, t.schedule = "Schedule", r.schedule(v, true) },
 		"conditionalBranches":  func(v *yaml.Node) { branches = r.branches(v) },
 		"task":                 skip,
 		"statusCheck":          skip,
