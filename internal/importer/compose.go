@@ -1,168 +1,173 @@
 package importer
 
 import (
-	"errors"
+	"fmt"
+	"maps"
+	"math"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/compose"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
-// composed is what matters here of a service of Compose.
-type composed struct {
-	Image       string
-	Environment yaml.Node
-	DependsOn   yaml.Node `yaml:"depends_on"`
-	Links       []string
-	Profiles    []string
-	Ports       yaml.Node
-	Scale       int
-	CPUs        float64 `yaml:"cpus"`
-	Deploy      struct {
-		Replicas  int
-		Resources struct {
-			Limits struct {
-				CPUs string `yaml:"cpus"`
-			}
-		}
-	}
+// composeFile is a Compose file that waits until the others of its folder are known.
+type composeFile struct {
+	compose.Document
+	named bool // by the user, and not found in a folder
 }
 
-// compose reads a Compose file, with the variables in the file .env beside it, or in one that has its name.
-func (d *draft) compose(path string, n *yaml.Node) error {
-	variables, err := d.environment(path)
-	if err != nil {
-		return err
+func isCompose(n *yaml.Node) bool {
+	has := func(key string) bool { return yamlfile.Field(n, key) != nil }
+	return (has("services") || has("include") && !has("stages")) && !has("users") && !has("scenario") || compose.IsOld(n)
+}
+
+func (d *draft) addCompose(path string, n *yaml.Node) {
+	if compose.IsOld(n) {
+		n = yamlfile.With(&yaml.Node{Kind: yaml.MappingNode, Line: n.Line}, "services", n)
 	}
-	expandAll(n, variables)
-	d.composed = true
-	file := struct{ Services yaml.Node }{*n} // the oldest version has no field for them
-	if !isOldCompose(n) {
-		if err := n.Decode(&file); err != nil {
+	d.composeFiles = append(d.composeFiles, composeFile{compose.Document{Path: path, Root: n}, slices.Contains(d.named, path)})
+}
+
+var (
+	usualCompose    = regexp.MustCompile(`^(docker-)?compose\.ya?ml$`)
+	overrideCompose = regexp.MustCompile(`^(docker-)?compose\.override\.ya?ml$`)
+)
+
+// readCompose reads the Compose files. Those that the user has named are merged in their order, as with docker compose -f.
+// Of a folder, it reads those that docker compose takes without -f.
+func (d *draft) readCompose() error {
+	var named []compose.Document
+	byFolder := map[string][]compose.Document{}
+	for _, f := range d.composeFiles {
+		if folder := filepath.Dir(f.Path); f.named {
+			named = append(named, f.Document)
+		} else {
+			byFolder[folder] = append(byFolder[folder], f.Document)
+		}
+	}
+	if len(named) > 0 {
+		if err := d.project(named); err != nil {
 			return err
 		}
 	}
-	for i := 0; i+1 < len(file.Services.Content); i += 2 {
-		key := file.Services.Content[i]
-		var c composed
-		if err := file.Services.Content[i+1].Decode(&c); err != nil {
-			return err
-		}
-		name := serviceName(key.Value)
-		if telemetry.MatchString(name) || telemetry.MatchString(c.Image) {
-			d.leave(key.Line, "%s: telemetry", key.Value)
-			continue
-		}
-		d.omitKeys(file.Services.Content[i+1], "healthcheck", "restart", "mem_limit", "stop_grace_period")
-		if len(c.Profiles) > 0 {
-			d.leave(key.Line, "%s: it starts only with the profile %s", key.Value, c.Profiles[0])
-			continue
-		}
-		u := d.add(&unit{name: name})
-		if len(c.Ports.Content) > 0 {
-			d.entries[name] = ", through its port"
-		}
-		for _, v := range pairsOf(&c.Environment) {
-			if v.value == "" {
-				v.value = expand(variables[v.key], variables)
-			}
-			u.variable(v.key, v.value)
-		}
-		for _, v := range pairsOf(&c.DependsOn) {
-			if u.calls = append(u.calls, serviceName(v.key)); u.why == "" {
-				u.why = "depends_on"
-			}
-		}
-		for _, link := range c.Links {
-			to, _, _ := strings.Cut(link, ":")
-			u.calls = append(u.calls, serviceName(to))
-		}
-		replicas := max(1, c.Scale, c.Deploy.Replicas)
-		if u.store(c.Image, replicas) {
-			continue
-		}
-		u.set("replicas", strconv.Itoa(replicas), "")
-		if cores := (milli(c.Deploy.Resources.Limits.CPUs) + 999) / 1000; cores > 1 || c.CPUs > 1 {
-			u.set("cores", strconv.Itoa(max(cores, int(c.CPUs))), "")
+	for _, folder := range slices.Sorted(maps.Keys(byFolder)) {
+		if err := d.project(d.usualFiles(byFolder[folder])); err != nil {
+			d.leaveError(err)
 		}
 	}
 	return nil
 }
 
-// pairsOf returns the entries of a mapping, or of a list whose items have the form KEY=VALUE or KEY.
-func pairsOf(n *yaml.Node) (list []setting) {
-	for i := 0; i < len(n.Content); i++ {
-		s := setting{key: n.Content[i].Value}
-		if n.Kind == yaml.MappingNode {
-			i++
-			s.value = n.Content[i].Value
-		} else {
-			s.key, s.value, _ = strings.Cut(s.key, "=")
-		}
-		list = append(list, s)
+// usualFiles returns the main file of a folder and its override, and reports the others.
+func (d *draft) usualFiles(all []compose.Document) []compose.Document {
+	index := func(name *regexp.Regexp) int {
+		return slices.IndexFunc(all, func(f compose.Document) bool { return name.MatchString(filepath.Base(f.Path)) })
 	}
-	return list
+	main, override := index(usualCompose), index(overrideCompose)
+	usual := []compose.Document{all[max(main, 0)]}
+	if main >= 0 && override >= 0 {
+		usual = append(usual, all[override])
+	}
+	for _, f := range all {
+		if !slices.Contains(usual, f) {
+			d.leaveAt(compose.Place{Path: f.Path, Line: 1}, "another Compose file; to merge it, name it after %s", filepath.Base(usual[0].Path))
+		}
+	}
+	return usual
 }
 
-// environment returns the variables for a Compose file.
-func (d *draft) environment(path string) (map[string]string, error) {
-	variables := map[string]string{}
-	dir := path[:strings.LastIndex(path, "/")+1]
-	for _, name := range []string{dir + ".env", strings.TrimSuffix(path, filepath.Ext(path)) + ".env"} {
-		text, err := d.text(name)
-		if placed := new(textfile.Error); errors.As(err, &placed) {
-			return nil, err
+// usedFields are the fields of a service that the model uses, and those that cannot change who calls whom and how calls fail.
+var usedFields = strings.Fields(`name image environment env_file command entrypoint depends_on links ports profiles scale cpus
+	container_name hostname networks deploy.replicas deploy.resources.limits.cpus
+	build pull_policy platform working_dir user tty stdin_open init logging expose develop secrets read_only tmpfs
+	cap_add cap_drop security_opt privileged`)
+
+func (d *draft) project(files []compose.Document) error {
+	_, onMachine := d.disk.(machine)
+	outline, err := compose.ReadOutline(d.disk, onMachine, files)
+	if err != nil {
+		return err
+	}
+	d.composed = true
+	for _, f := range files {
+		d.sources = append(d.sources, printable(filepath.Base(f.Path)))
+		if key := yamlfile.Key(f.Root, "include"); key != nil && !onMachine {
+			d.leaveAt(compose.Place{Path: f.Path, Line: key.Line}, "include, which works only on the command line")
 		}
-		if err != nil {
-			continue // there is none
-		}
-		for line := range strings.Lines(string(text)) {
-			if name, value, ok := strings.Cut(strings.TrimSpace(line), "="); ok && !strings.HasPrefix(name, "#") {
-				variables[name] = value
+	}
+	if len(outline.Unset) > 0 {
+		d.left = append(d.left, printable("variables without a value in .env, which count as empty: "+strings.Join(outline.Unset, ", ")))
+	}
+	for _, s := range outline.Services {
+		switch name := serviceName(s.Name); {
+		case s.Profile != "":
+			d.leaveAt(s.Place, "%s: it starts only with COMPOSE_PROFILES=%s in .env", s.Name, s.Profile)
+		case s.Replicas == 0:
+			d.leaveAt(s.Place, "%s: it has no replicas", s.Name)
+		case s.IsJob:
+			d.leaveAt(s.Place, "%s: it ends before others start", s.Name)
+		case isTelemetry(name, s.Image):
+			d.leaveAt(s.Place, "%s: telemetry", s.Name)
+		case d.unit(name) != nil && d.unit(name).composed:
+			d.leaveAt(s.Place, "%s is defined again, and the first definition counts", s.Name)
+		default:
+			u := d.add(&unit{name: name})
+			d.composeService(u, s)
+			for _, field := range slices.Sorted(maps.Keys(s.Fields)) {
+				isMerged := field == "extends" && onMachine
+				if !slices.Contains(usedFields, field) && !strings.HasPrefix(field, "x-") && field != "#extensions" && !isMerged {
+					d.omitAt(placeText(s.Fields[field]), field)
+				}
 			}
 		}
 	}
-	return variables, nil
+	return nil
 }
 
-// isOldCompose reports whether all fields of a file are services, as in the first version of Compose.
-func isOldCompose(n *yaml.Node) bool {
-	for i := 1; i < len(n.Content); i += 2 {
-		var service struct{ Image, Build yaml.Node }
-		if n.Content[i].Decode(&service) != nil || service.Image.IsZero() && service.Build.IsZero() {
-			return false
+func (d *draft) composeService(u *unit, s *compose.Sketch) {
+	u.composed = true
+	for _, host := range s.Hosts {
+		d.aliases[serviceName(host)] = u.name
+	}
+	for _, file := range s.Missing {
+		d.leaveAt(s.Fields["env_file"], "the variables of %s, which is missing", file)
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Env)) {
+		u.variable(name, s.Env[name])
+	}
+	u.arguments(s.Words)
+	for _, name := range s.Needs {
+		if u.calls = append(u.calls, serviceName(name)); u.why == "" {
+			u.why = "depends_on"
 		}
 	}
-	return n.Kind == yaml.MappingNode && len(n.Content) > 0
+	if u.store(s.Image, s.Replicas) {
+		return // its port is for its operators
+	}
+	if isBroker(s.Image) {
+		d.leaveAt(s.Place, "the queues of %s: here it is a service that answers at once", s.Name)
+	} else if s.HasPorts {
+		d.entries[u.name] = ", through its port"
+	}
+	u.set("replicas", strconv.Itoa(s.Replicas), "")
+	if cores := math.Ceil(s.CPUs); cores > 1 {
+		u.set("cores", strconv.Itoa(int(cores)), "")
+	}
+	if s.CPUs != math.Ceil(s.CPUs) {
+		d.leaveAt(s.Place, "the limit of %v CPUs of %s: it gets whole cores", s.CPUs, s.Name)
+	}
 }
 
-// expandAll replaces the variables in all values.
-func expandAll(n *yaml.Node, variables map[string]string) {
-	for _, child := range n.Content {
-		expandAll(child, variables)
-	}
-	if n.Kind == yaml.ScalarNode && strings.Contains(n.Value, "$") {
-		n.Value, n.Tag, n.Style = expand(n.Value, variables), "", 0 // it may be a number now
-	}
+func placeText(at compose.Place) string {
+	return printable(fmt.Sprintf("%s:%d: ", filepath.Base(at.Path), at.Line))
 }
 
-var reference = regexp.MustCompile(`\$\{?(\w+)(?::?[-?+]([^}]*))?\}?`)
-
-// expand replaces ${NAME} and ${NAME:-default}, also in the values of variables.
-func expand(text string, variables map[string]string) string {
-	const deep = 4
-	for range deep {
-		text = reference.ReplaceAllStringFunc(text, func(found string) string {
-			m := reference.FindStringSubmatch(found)
-			if value, ok := variables[m[1]]; ok {
-				return value
-			}
-			return m[2]
-		})
-	}
-	return text
+func (d *draft) leaveAt(at compose.Place, format string, args ...any) {
+	d.left = append(d.left, placeText(at)+printable(fmt.Sprintf(format, args...)))
 }

@@ -10,17 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
 // standardInput is the path that stands for standard input.
 const standardInput = "-"
 
-// readPath adds a file, or the files of a folder. Above lists the folders whose kustomizations have led here.
-func (d *draft) readPath(path string, above []string) error {
+// readPath adds a file, or the files of a folder.
+func (d *draft) readPath(path string) error {
 	if path == standardInput {
 		return d.readInput()
 	}
@@ -30,13 +27,13 @@ func (d *draft) readPath(path string, above []string) error {
 	}
 	id := d.disk.identify(path)
 	switch {
-	case slices.Contains(above, id):
-		return fmt.Errorf("%s: its kustomization includes itself", path)
 	case slices.Contains(d.seen, id):
 		return nil
 	case info.IsDir():
 		d.seen = append(d.seen, id)
-		return d.readFolder(path, append(slices.Clone(above), id))
+		return d.readFolder(path)
+	case d.disk.identify(d.kustomizationIn(filepath.Dir(path))) == id:
+		return d.readPath(filepath.Dir(path))
 	}
 	isTraces, err := d.spans.ReadFile(d.disk, path)
 	if isTraces {
@@ -67,26 +64,21 @@ func (d *draft) readInput() error {
 }
 
 // readFolder adds the files of a folder, and then those of its subfolders. It does not follow links to folders.
-func (d *draft) readFolder(path string, above []string) error {
+func (d *draft) readFolder(path string) error {
 	entries, err := fs.ReadDir(d.disk, path)
 	if err != nil {
 		return err
 	}
-	find := func(names ...string) string {
-		if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return slices.Contains(names, e.Name()) }); i >= 0 {
-			return filepath.Join(path, entries[i].Name())
-		}
-		return ""
-	}
-	if find("Chart.yaml") != "" {
+	if slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == "Chart.yaml" }) {
 		return fmt.Errorf("%s is a Helm chart\nhint: helm template %[1]s | orrery import -", path)
 	}
-	if file := find("kustomization.yaml", "kustomization.yml", "Kustomization"); file != "" {
-		return d.kustomize(file, above)
+	if file := d.kustomizationIn(path); file != "" {
+		d.kustomizations = append(d.kustomizations, file)
+		return nil
 	}
 	for _, name := range contents(entries) {
-		if err := d.readPath(filepath.Join(path, name), above); err != nil { // a folder can have files of other programs
-			d.left = append(d.left, printable(strings.ReplaceAll(err.Error(), "\n", "; ")))
+		if err := d.readPath(filepath.Join(path, name)); err != nil {
+			d.leaveError(err)
 		}
 	}
 	return nil
@@ -111,45 +103,6 @@ func contents(entries []os.DirEntry) (names []string) {
 		}
 	}
 	return names
-}
-
-// kustomize adds the local resources of a kustomization. It applies none of its changes, and reports each.
-func (d *draft) kustomize(file string, above []string) error {
-	text, err := d.text(file)
-	if err != nil {
-		return err
-	}
-	documents, err := yamlfile.Objects(file, text)
-	if err != nil {
-		return err
-	}
-	folder := filepath.Dir(file)
-	leave := func(n *yaml.Node, what string) {
-		line := fmt.Sprintf("%s:%d: %s; for all of it: kubectl kustomize %s | orrery import -", file, n.Line, what, folder)
-		d.left = append(d.left, printable(line))
-	}
-	for _, n := range documents {
-		for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
-			key, resources := n.Content[i], n.Content[i+1].Content
-			switch key.Value {
-			case "resources", "bases":
-			case "apiVersion", "kind", "metadata":
-				continue
-			default:
-				leave(key, key.Value)
-				continue
-			}
-			for _, resource := range resources {
-				path := filepath.Join(folder, resource.Value)
-				if _, err := fs.Stat(d.disk, path); err != nil {
-					leave(resource, "a resource that is remote or missing")
-				} else if err := d.readPath(path, above); err != nil {
-					return err
-				}
-			}
-		}
-	}
-	return nil
 }
 
 // helmAction matches a template that stands where YAML expects a line or a plain name.

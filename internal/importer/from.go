@@ -58,11 +58,14 @@ func filesFor(system *scenarios.System, files disk, paths []string) ([]byte, err
 		return nil, nil
 	}
 	d := &draft{services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{}, subsets: map[string]map[string]string{}, others: map[string]*other{}}
-	d.disk, d.owners = files, map[string]string{}
+	d.disk, d.named, d.owners, d.aliases = files, paths, map[string]string{}, map[string]string{}
 	for _, path := range paths {
-		if err := d.readPath(path, nil); err != nil {
+		if err := d.readPath(path); err != nil {
 			return nil, err
 		}
+	}
+	if err := errors.Join(d.readKustomizations(), d.readCompose()); err != nil {
+		return nil, err
 	}
 	for _, f := range slices.Concat(d.environments, d.later) {
 		f()
@@ -86,6 +89,7 @@ const machines = 3 // of Kubernetes
 // draft is an application in the making.
 type draft struct {
 	disk         disk
+	named        []string // the paths that the user has given
 	title, file  string
 	sources      []string
 	units        []*unit
@@ -103,6 +107,10 @@ type draft struct {
 	environments []func()          // they need all ConfigMaps
 	left         []string          // what was left out, and where
 	others       map[string]*other // kinds and fields that were left out, perhaps often
+
+	composeFiles   []composeFile
+	kustomizations []string
+	aliases        map[string]string // further names of units
 
 	subsets map[string]map[string]string // labels of Istio's subsets, by host and name
 	virtual []virtual                    // services of Istio, with all their routes
@@ -129,6 +137,7 @@ type unit struct {
 	allowed  []string // its callers, or nil if there is no policy
 	why      string   // of the calls
 
+	composed  bool // a Compose file describes it
 	namespace string
 	addresses []address // from which calls come
 }
@@ -255,10 +264,14 @@ func (d *draft) unit(name string) *unit {
 	if w := d.services[name]; w != nil {
 		return w.to[0].unit
 	}
+	if i := slices.IndexFunc(d.units, func(u *unit) bool { return u.name == d.aliases[name] }); i >= 0 {
+		return d.units[i]
+	}
 	return nil
 }
 
 func (d *draft) add(u *unit) *unit {
+	delete(d.aliases, u.name)
 	if old := d.unit(u.name); old != nil {
 		return old
 	}
@@ -268,23 +281,37 @@ func (d *draft) add(u *unit) *unit {
 
 // read adds what a file describes, if it is of a known kind.
 func (d *draft) read(path string, text []byte) error {
+	return textfile.Explain(d.readWith(path, func() error {
+		if textfile.Ext(path) == ".conf" {
+			return d.nginx(text)
+		}
+		if err := checkRendered(path, text); err != nil {
+			return err
+		}
+		return d.documents(path, text)
+	}), path, text)
+}
+
+// readWith calls a reader of a file, and notes the file as a source if it had something to say.
+func (d *draft) readWith(path string, read func() error) error {
 	d.file = printable(filepath.Base(path))
-	before, err := len(d.units)+len(d.later), error(nil)
-	if textfile.Ext(path) == ".conf" {
-		err = d.nginx(text)
-	} else if err = checkRendered(path, text); err == nil {
-		err = d.documents(path, text)
-	}
-	if len(d.units)+len(d.later) > before {
+	before := len(d.units) + len(d.later)
+	err := read()
+	if len(d.units)+len(d.later) > before && !slices.Contains(d.sources, d.file) {
 		d.sources = append(d.sources, d.file)
 	}
 	if placed := new(textfile.Error); err != nil && !errors.As(err, &placed) {
-		err = fmt.Errorf("%s%w", path, err)
+		return fmt.Errorf("%s%w", path, err)
 	}
-	return textfile.Explain(err, path, text)
+	return err
 }
 
-var telemetry = regexp.MustCompile(`(^|[^a-z])otel|opentelemetry|collector|jaeger|prometheus|grafana|zipkin|statsd|opensearch`)
+// leaveError reports a file of a folder that cannot be read. It can belong to another program. The report has no
+// line of the file, which could be a secret.
+func (d *draft) leaveError(err error) {
+	lines := slices.DeleteFunc(strings.Split(err.Error(), "\n"), func(line string) bool { return strings.HasPrefix(line, "    here: ") })
+	d.left = append(d.left, printable(strings.Join(lines, "; ")))
+}
 
 // write returns the scenario file.
 func (d *draft) write() []byte {
@@ -343,16 +370,22 @@ func (d *draft) head() string {
 
 // writeLeft lists what was left out.
 func (d *draft) writeLeft(b *bytes.Buffer) {
+	if left := d.leftOut(); len(left) > 0 {
+		fmt.Fprintf(b, "\n# Left out:\n#   %s\n", strings.Join(left, "\n#   "))
+	}
+}
+
+// leftOut returns a line for each thing that was left out.
+func (d *draft) leftOut() []string {
+	left := slices.Clone(d.left)
 	for _, kind := range slices.Sorted(maps.Keys(d.others)) {
 		text := d.others[kind].at + kind
 		if n := d.others[kind].count; n > 1 {
 			text += fmt.Sprintf(", and %d more", n-1)
 		}
-		d.left = append(d.left, text)
+		left = append(left, text)
 	}
-	if len(d.left) > 0 {
-		fmt.Fprintf(b, "\n# Left out:\n#   %s\n", strings.Join(d.left, "\n#   "))
-	}
+	return left
 }
 
 // writeUsers writes who uses the services, and returns the first service that they use.
@@ -360,14 +393,22 @@ func (d *draft) writeUsers(b *bytes.Buffer) (first *unit) {
 	i := slices.IndexFunc(d.units, func(u *unit) bool { return u.load != "" && len(u.ways) > 0 })
 	d.openGateway(i < 0)
 	if i >= 0 {
-		u, request := d.door(d.units[i].calls[0], d.units[i].ways[0])
+		target := d.widest(d.units[i].ways)
+		u, request := d.door(d.units[i].calls[target], d.units[i].ways[target])
 		fmt.Fprintf(b, "  %s.%s: %s    # as %s does\n", u.name, request, d.units[i].load, d.units[i].name)
 		return u
 	}
 	called := d.called()
+	var unused []string
 	for _, u := range d.units {
 		why, isEntry := d.entries[u.name]
 		if !isEntry && called[u] {
+			continue
+		}
+		if u.is != "" && slices.ContainsFunc(d.units, func(other *unit) bool { return other.is == "" && other.load == "" }) {
+			if !called[u] {
+				unused = append(unused, u.name)
+			}
 			continue
 		}
 		for i, request := range u.requests() {
@@ -384,7 +425,22 @@ func (d *draft) writeUsers(b *bytes.Buffer) (first *unit) {
 		}
 		first = cmp.Or(first, u)
 	}
+	if len(unused) > 0 {
+		d.left = append(d.left, "the callers of these stores, which no file names: "+strings.Join(unused, ", "))
+	}
 	return first
+}
+
+// widest returns the index of the way that leads to the most units.
+func (d *draft) widest(ways []*way) (index int) {
+	most := 0
+	for i, w := range ways {
+		reached := map[*unit]bool{}
+		if w.leadsTo(nil, reached); len(reached) > most {
+			index, most = i, len(reached)
+		}
+	}
+	return index
 }
 
 func (u *unit) writeSettings(b *bytes.Buffer) {

@@ -46,7 +46,7 @@ func FuzzFiles(f *testing.F) {
 			t.Fatal(err)
 		}
 		draft, err := Files(path)
-		if err == nil && yaml.Unmarshal(draft, &yaml.Node{}) != nil {
+		if err == nil && !isYAML(draft) {
 			t.Errorf("the draft is no YAML:\n%s", draft)
 		}
 	})
@@ -63,7 +63,7 @@ func TestBadFiles(t *testing.T) {
 		"f.yaml": {"a: [", ":1:1: did not find expected node content"},
 		"g.yaml": {"apiVersion: v1\nkind: Pod\n---\nkind:\n\t- a", ":5:1: a tab in the indentation, expected spaces"},
 		"i.yaml": {"dynamic_resources: {}", "!no service is left: i.yaml:1: dynamic_resources"},
-		"h.yaml": {"services: {a: {image: [b]}}", ":1: this value, expected a text"},
+		"h.yaml": {"services: {a: {image: [b]}}", ":1: services.a.image must be a string"},
 	} {
 		path := filepath.Join(dir, name)
 		if err := os.WriteFile(path, []byte(c.text), 0o600); err != nil {
@@ -75,3 +75,5 @@ func TestBadFiles(t *testing.T) {
 		}
 	}
 }
+
+func isYAML(text []byte) bool { return yaml.Unmarshal(text, &yaml.Node{}) == nil }

@@ -1,15 +1,11 @@
 package importer
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
 // claim returns the name of a workload or a Service in the model. The first namespace with a name keeps it.
@@ -33,15 +29,23 @@ func sameNamespace(a, b string) bool { return a == b || a == "" || b == "" }
 
 // address is a host that the settings of a unit name.
 type address struct {
-	name, namespace string
-	where           string // such as "the variable DB_URL"
+	labels []string // of its name, such as api, shop and svc
+	where  string   // such as "the variable DB_URL"
+	why    string   // of the call
+	sure   bool     // it is reported if it leads nowhere
 }
 
 var (
-	host           = regexp.MustCompile(`(?:^|[/@])([a-z][a-z0-9-]*)((?:\.[a-z0-9-]+)*)(:\d+)?(?:$|[/?])`)
-	clusterDomain  = regexp.MustCompile(`^\.([a-z0-9-]+)(?:\.svc(?:\..*)?)?$`)
+	// host matches a word that can be an address: its scheme, its name, and its port.
+	host = regexp.MustCompile(`^([\w:+.-]*://)?(?:.*@)?([A-Za-z][\w-]*(?:\.[\w-]+)*)\.?(:\d+)?(?:$|[/?])`)
+	// betweenHosts divides lists, and connection strings such as "host=db port=5432" and "ann@tcp(db:3306)/shop".
+	betweenHosts   = regexp.MustCompile(`[,;()\[\]"'\s]+`)
+	hostKey        = regexp.MustCompile(`(?i)^[\w.-]*(host|server|addr|address|url|uri|endpoint)s?=`)
 	addressSetting = regexp.MustCompile(`HOST|ADDR|URL|URI|ENDPOINT`)
+	serviceSetting = regexp.MustCompile(`(SERVICE|SERVER|BROKER|BACKEND|UPSTREAM|SVC|TARGET)S?$`)
+	ownSetting     = regexp.MustCompile(`^HOSTNAME$|ALLOWED|ORIGIN|PUBLIC|EXTERNAL|ADVERTISE|LISTEN|BIND|REDIRECT|CALLBACK`)
 	loadSize       = regexp.MustCompile(`^USERS$|_USERS$|_VUS$`)
+	topLevel       = regexp.MustCompile(`^(com|org|net|io|co|ai|app|cloud|edu|gov|info|[a-z][a-z])$`)
 )
 
 // variable looks for the names of other services in an environment variable.
@@ -49,9 +53,7 @@ func (u *unit) variable(name, value string) {
 	if n, err := strconv.Atoi(value); err == nil && n > 0 && loadSize.MatchString(name) {
 		u.load = value + " users"
 	}
-	if u.findAddresses(name, value, "the variable "+name) {
-		u.why = "environment variables such as " + printable(name)
-	}
+	u.findAddresses(strings.ToUpper(name), value, address{where: "the variable " + name, why: "environment variables such as " + name})
 }
 
 // arguments looks for the names of other services in a command line.
@@ -62,118 +64,82 @@ func (u *unit) arguments(words []string) {
 		if strings.HasPrefix(word, "-") {
 			flag, value, _ = strings.Cut(word, "=")
 		}
-		if value == "" {
-			continue
+		if value != "" {
+			u.findAddresses(strings.ToUpper(flag), value, address{where: "an argument", why: "arguments"})
+			flag = ""
 		}
-		if u.findAddresses(strings.ToUpper(flag), value, "an argument") {
-			u.why = cmp.Or(u.why, "arguments")
-		}
-		flag = ""
 	}
 }
 
-// findAddresses notes the hosts in a value. A bare word counts only if its setting has the name of an address.
-func (u *unit) findAddresses(setting, value, where string) (found bool) {
-	for item := range strings.SplitSeq(value, ",") {
-		m := host.FindStringSubmatch(strings.TrimSpace(item))
-		if m == nil || m[1] == "localhost" || telemetry.MatchString(m[1]) {
-			continue
-		}
-		if m[3] == "" && !strings.Contains(item, "://") && (!addressSetting.MatchString(setting) || strings.HasPrefix(item, "/")) {
-			continue
-		}
-		a := address{name: serviceName(m[1]), where: where}
-		if n := clusterDomain.FindStringSubmatch(m[2]); n != nil {
-			a.namespace = n[1]
-		}
-		u.addresses, u.calls, found = append(u.addresses, a), append(u.calls, a.name), true
+// findAddresses notes the hosts in a value. A word without a scheme or a port counts only if its setting is named like an address.
+func (u *unit) findAddresses(setting, value string, a address) {
+	if ownSetting.MatchString(setting) { // others use these addresses, such as browsers
+		return
 	}
-	return found
+	words := betweenHosts.Split(value, -1)
+	for _, word := range words {
+		key := hostKey.FindString(word)
+		m := host.FindStringSubmatch(word[len(key):])
+		if m == nil || m[2] == "localhost" || m[2] == "tcp" || m[1] == "file://" || telemetry.MatchString(m[2]) {
+			continue
+		}
+		isWhole := m[1] != "" || m[3] != "" || key != ""
+		if isWhole || addressSetting.MatchString(setting) || serviceSetting.MatchString(setting) {
+			a.labels = strings.Split(m[2], ".")
+			a.sure = m[1] != "" || m[3] != "" || addressSetting.MatchString(setting) && len(words) == 1
+			u.addresses = append(u.addresses, a)
+		}
+	}
 }
 
-// lookUp puts the calls of all units into their namespaces, and reports the addresses that lead nowhere. It names no
-// value, which could be a secret.
+// find returns the name in the model for a host that a unit calls, or "". It knows the forms of Kubernetes' DNS: name,
+// name.namespace, both with .svc and the domain of the cluster, and each after the name of a pod of a StatefulSet.
+func (d *draft) find(labels []string, from *unit) string {
+	if name := serviceName(strings.Join(labels, ".")); len(labels) > 1 && d.way(name) != nil { // Compose allows dots
+		return name
+	}
+	end := slices.Index(labels, "svc")
+	if end > 0 {
+		labels = labels[:end]
+	}
+	if len(labels) > 1 && serviceName(labels[0]) != labels[0] { // it ends in a number
+		labels = labels[1:]
+	}
+	namespace := from.namespace
+	switch {
+	case len(labels) > 2 || len(labels) == 2 && (!d.kubernetes || end < 0 && topLevel.MatchString(labels[1]) && !d.hasNamespace(labels[1])):
+		return ""
+	case len(labels) == 2:
+		namespace = labels[1]
+	}
+	plain := serviceName(labels[0])
+	for _, name := range []string{d.inNamespace(plain, namespace), plain} {
+		if d.way(name) != nil {
+			return name
+		}
+	}
+	return ""
+}
+
+func (d *draft) hasNamespace(namespace string) bool {
+	return slices.ContainsFunc(d.units, func(u *unit) bool { return u.namespace == namespace })
+}
+
+// lookUp turns the addresses of all units into calls, and reports those that lead nowhere. It names no value, which could
+// be a secret.
 func (d *draft) lookUp() {
 	for _, u := range d.units {
-		var lost []string
+		var calls, lost []string
 		for _, a := range u.addresses {
-			name := d.inNamespace(a.name, cmp.Or(a.namespace, u.namespace))
-			if d.way(name) == nil {
-				name = a.name
-			}
-			if i := slices.Index(u.calls, a.name); i >= 0 {
-				u.calls[i] = name
-			}
-			if d.way(name) == nil && !slices.Contains(lost, a.where) {
+			if name := d.find(a.labels, u); name != "" {
+				calls, u.why = append(calls, name), printable(a.why)
+			} else if a.sure && !slices.Contains(lost, a.where) {
 				lost = append(lost, a.where)
 			}
 		}
+		u.calls = append(calls, u.calls...)
 		if len(lost) > 0 && u.is == "" {
 			d.left = append(d.left, printable(fmt.Sprintf("addresses of %s that name no service here: %s", u.name, strings.Join(lost, ", "))))
 		}
 	}
-}
-
-// configMap is the data of a ConfigMap.
-type configMap struct {
-	name, namespace string
-	data            map[string]string
-	at              string // its place
-	used            bool
-}
-
-func (d *draft) readConfigMap(o *object, n *yaml.Node) error {
-	var content struct{ Data map[string]string }
-	if err := n.Decode(&content); err != nil {
-		return err
-	}
-	d.configMaps = append(d.configMaps, configMap{
-		name: o.Metadata.Name, namespace: o.Metadata.Namespace, data: content.Data, at: fmt.Sprintf("%s:%d: ", d.file, n.Line),
-	})
-	return nil
-}
-
-// omitUnusedConfigMaps reports the ConfigMaps from which no container takes variables.
-func (d *draft) omitUnusedConfigMaps() {
-	for _, m := range d.configMaps {
-		if !m.used {
-			d.omitAt(m.at, "ConfigMap")
-		}
-	}
-}
-
-// environmentOf reads the variables and arguments of a container, once all ConfigMaps are known.
-func (d *draft) environmentOf(u *unit, c *container) {
-	dataOf := func(name string) map[string]string {
-		i := slices.IndexFunc(d.configMaps, func(m configMap) bool { return m.name == name && sameNamespace(m.namespace, u.namespace) })
-		if i >= 0 {
-			d.configMaps[i].used = true
-			return d.configMaps[i].data
-		}
-		if line := printable("the variables of the ConfigMap " + name + ", which no file has"); !slices.Contains(d.left, line) {
-			d.left = append(d.left, line)
-		}
-		return nil
-	}
-	isSet := func(name string) bool {
-		return slices.ContainsFunc(c.Env, func(v containerVariable) bool { return v.Name == name })
-	}
-	for _, from := range c.EnvFrom {
-		if from.ConfigMap.Name == "" {
-			continue
-		}
-		data := dataOf(from.ConfigMap.Name)
-		for _, key := range slices.Sorted(maps.Keys(data)) {
-			if !isSet(from.Prefix + key) {
-				u.variable(from.Prefix+key, data[key])
-			}
-		}
-	}
-	for _, v := range c.Env {
-		if ref := v.From.ConfigMap; ref.Name != "" {
-			v.Value = dataOf(ref.Name)[ref.Key]
-		}
-		u.variable(v.Name, v.Value)
-	}
-	u.arguments(slices.Concat(c.Command, c.Args))
 }

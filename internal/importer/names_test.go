@@ -63,14 +63,6 @@ func TestFolders(t *testing.T) {
 			map[string]string{"a.yaml": deployment("web", "", 1, `env: [{name: DB_URL, value: "postgres://ann:secret@secret.example.com/x"}]`)},
 			[]string{"addresses of web that name no service here: the variable DB_URL"},
 		},
-		"Kustomize": {
-			map[string]string{
-				"kustomization.yaml":      "resources: [base, https://example.com/more]\nreplicas: [{name: api, count: 9}]",
-				"base/kustomization.yaml": "resources: [api.yaml]", "base/api.yaml": api, "base/unlisted.yaml": web,
-			},
-			[]string{"services:\n  api:\n    replicas: 2\n    labels: {app: api}\n    serve: [1ms]    # a guess\nfaults", ":2: replicas; for all of it: kubectl kustomize",
-				":1: a resource that is remote or missing"},
-		},
 		"a kustomization that loops": {
 			map[string]string{"kustomization.yaml": "resources: [a]", "a/kustomization.yaml": "resources: [..]"},
 			[]string{"its kustomization includes itself"},
@@ -82,27 +74,64 @@ func TestFolders(t *testing.T) {
 		},
 		"a program": {map[string]string{"main.go": "package main", "deploy/api.yaml": api}, []string{"nothing"}},
 	} {
-		dir := t.TempDir()
-		for file, text := range c.files {
-			path := filepath.Join(dir, file)
-			if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-				t.Fatal(err)
-			}
+		t.Run(name, func(t *testing.T) { checkFolder(t, c.files, "", c.want...) })
+	}
+}
+
+// checkFolder imports a path in a folder with some files. The draft or the error must have each wanted text, except those
+// that begin with !, and never the word secret.
+func checkFolder(t *testing.T, files map[string]string, path string, want ...string) {
+	t.Helper()
+	dir := t.TempDir()
+	for file, text := range files {
+		path := filepath.Join(dir, file)
+		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+			t.Fatal(err)
 		}
-		text, err := Files(dir)
-		got := string(text)
-		if err != nil {
-			got = err.Error()
-		} else if text == nil {
-			got = "nothing"
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
 		}
-		for _, want := range c.want {
-			if !strings.Contains(got, want) || strings.Contains(got, "secret") {
-				t.Errorf("%s: expected %q in\n%s", name, want, got)
-			}
+	}
+	text, err := Files(filepath.Join(dir, path))
+	got := string(text)
+	if err != nil {
+		got = err.Error()
+	} else if text == nil {
+		got = "nothing"
+	}
+	got = strings.ReplaceAll(got, dir+string(filepath.Separator), "")
+	for _, want := range append(want, "!secret") {
+		if part, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, part) == isAbsent {
+			t.Errorf("expected %q in\n%s", want, got)
 		}
+	}
+}
+
+func TestAddresses(t *testing.T) {
+	for variable, isCall := range map[string]bool{
+		"DB_HOST: db":                             true,
+		"STORE_SERVICE: db":                       true,
+		"DSN: host=db port=5432 password=secret":  true,
+		"DSN: ann:secret@tcp(db:3306)/shop":       true,
+		"DSN: Server=db;Password=secret":          true,
+		"DSN: jdbc:postgresql://db/shop":          true,
+		"PEERS: other:1,db:2":                     true,
+		"DB_URL: pg://db.shop":                    true,
+		"DB_URL: pg://db.shop.svc.cluster.local.": true,
+		"DB_URL: pg://db-0.db.shop.svc:5432":      true,
+		"DB_URL: pg://$(NAME):5432":               true,
+		"DB_URL: https://db.stripe.com/secret":    false,
+		"DB_URL: https://db.io":                   false,
+		"DB_URL: file://db":                       false,
+		"DB_NAME: db":                             false,
+		"SERVICE_NAME: db":                        false,
+		"ALLOWED_HOSTS: db":                       false,
+	} {
+		name, value, _ := strings.Cut(variable, ": ")
+		web := deployment("web", "shop", 1, fmt.Sprintf("env: [{name: NAME, value: db}, {name: %s, value: %q}]", name, value))
+		want := map[bool]string{true: "Calls: web -> db.", false: "No call was found"}[isCall]
+		t.Run(name, func(t *testing.T) {
+			checkFolder(t, map[string]string{"a.yaml": web + deployment("db", "shop", 1, "")}, "", want)
+		})
 	}
 }
