@@ -63,37 +63,66 @@ func (r *Run) addOperation(e *sim.Event, x *entry) {
 const lingers = time.Second
 
 // Trace returns the spans of an operation in the order of their ends. The root is the one without a parent.
-// The spans end at the latest 1 s after the operation has returned. Trace returns false if some of the events
-// were dropped or are still to come. There are no spans if the event did not start an operation.
+// The spans end at the latest 1 s after the operation has returned, or after its last call. Calls are followed for a
+// third of the events that the record keeps. Trace returns false if some of the events were dropped or are still to
+// come. There are no spans if the event did not start an operation.
 func (r *Run) Trace(operation uint64) (spans []*Span, complete bool) {
 	if r.Context(operation).Root != operation {
 		return nil, true
 	}
-	t := newTracer(r)
-	end := time.Duration(-1)
-	t.Done = func(s *Span) {
-		spans = append(spans, s)
-		if s.ID == operation {
-			end = s.End
-		}
-	}
-	for n := operation; end < 0 || t.now <= end+lingers; n++ {
-		n = r.nextOfTrace(n, operation, end)
-		e, ok := r.Event(n)
-		if !ok && r.ended(n) {
+	t := r.resumeTrace(operation)
+	for ; t.end < 0 || t.now <= t.end+lingers; t.next++ {
+		t.next = r.nextOfTrace(t.next, operation, t.end)
+		e, ok := r.Event(t.next)
+		if !ok && r.ended(t.next) {
 			break
 		} else if !ok {
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			r.tracing = t
 			return nil, false
 		}
-		c := r.Context(n)
+		c := r.Context(t.next)
 		if concernsAll(e.Kind) {
 			t.add(&e, c)
 		} else if t.now = e.At; c.Root == operation {
 			t.add(&e, c)
 		}
+		if t.end >= 0 && t.next < t.last && len(t.calls)+len(t.serves) > 0 {
+			t.end = t.now
+		}
 	}
 	t.Finish()
-	return spans, true
+	return t.spans, true
+}
+
+// tracing is the work of [Run.Trace]. It goes on where an event was missing, because the record may never have all
+// events of a long operation at once.
+type tracing struct {
+	*Tracer
+	operation uint64
+	spans     []*Span
+	next      uint64        // event
+	end       time.Duration // of the operation or its last call; negative until it returns
+	last      uint64        // the last event at which its calls are followed
+}
+
+// resumeTrace takes over the unfinished trace of an operation, or begins one.
+func (r *Run) resumeTrace(operation uint64) *tracing {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if t := r.tracing; t != nil && t.operation == operation {
+		r.tracing = nil
+		return t
+	}
+	t := &tracing{Tracer: newTracer(r), operation: operation, next: operation, end: -1}
+	t.Done = func(s *Span) {
+		t.spans = append(t.spans, s)
+		if s.ID == operation {
+			t.end, t.last = s.End, s.EndEvent+uint64(r.options.Events/3)
+		}
+	}
+	return t
 }
 
 // concernsAll reports whether an event of this kind is part of the traces of all operations.

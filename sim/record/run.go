@@ -36,6 +36,7 @@ type Run struct {
 
 	operations []Operation
 	finished   bool
+	tracing    *tracing // the latest trace that lacked an event, or nil
 }
 
 // Node is a node of the run.

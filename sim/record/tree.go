@@ -19,8 +19,8 @@ type Context struct {
 // Context returns the context of an event. It is zero if the event belongs to no span.
 //
 // An operation also contains work that continues after the reply, such as a follower that still writes to
-// its disk. It does not contain what timers do after the operation has returned: otherwise the first
-// request would contain the whole life of the cluster.
+// its disk, or a server that still retries for it. It does not contain what other timers do after the operation
+// has returned: otherwise the first request would contain the whole life of the cluster.
 func (r *Run) Context(number uint64) Context {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -51,6 +51,7 @@ type Tree struct {
 	open   map[uint64]caller // open spans of processes
 	calls  map[uint64]caller // calls in flight
 	left   map[uint64]bool   // processes that continue after the operation which started them
+	served map[uint64]inside // calls without an answer, by their arrival; they can wait for longer than past remembers
 }
 
 // placed is an event in the tree, with the context of the events that it leads to.
@@ -75,7 +76,7 @@ type caller struct {
 func NewTree(events int, client func(node string) bool) *Tree {
 	return &Tree{
 		client: client, past: make([]placed, min(events, 1<<10)), most: events,
-		open: map[uint64]caller{}, calls: map[uint64]caller{}, left: map[uint64]bool{},
+		open: map[uint64]caller{}, calls: map[uint64]caller{}, left: map[uint64]bool{}, served: map[uint64]inside{},
 	}
 }
 
@@ -104,9 +105,18 @@ func (t *Tree) Place(e *sim.Event) Context {
 			t.past[int(p.number)%len(t.past)] = p
 		}
 	}
+	if e.Kind == sim.KindDeliver && starts == startsSpan {
+		t.served[e.Number] = in
+	}
+	if e.Number%patience == 0 { // some calls never get an answer
+		maps.DeleteFunc(t.served, func(arrival uint64, _ inside) bool { return arrival+patience < e.Number })
+	}
 	t.past[e.Number%uint64(len(t.past))] = placed{e.At, in, uint32(e.Number), e.Kind}
 	return c
 }
+
+// patience is the number of events for which a call can wait for its answer.
+const patience = 1 << 22
 
 // at returns an earlier event. It is zero if the tree does not know it.
 func (t *Tree) at(number uint64) *placed {
@@ -140,7 +150,9 @@ func (t *Tree) place(e *sim.Event) (inside, start) {
 		delete(t.open, e.Arg)
 	case sim.KindSend:
 		switch {
-		case e.Answer || in.root == 0:
+		case e.Answer:
+			delete(t.served, uint64(in.span))
+		case in.root == 0:
 		case e.Call != 0:
 			t.calls[e.Call] = caller{e.Node, in}
 			return in, startsCall
@@ -181,6 +193,8 @@ func (t *Tree) find(e *sim.Event) inside {
 	if e.Born != 0 && (len(t.left) == 0 || !t.left[e.ProcID]) {
 		if born := t.at(e.Born); born.inside.root != 0 {
 			return born.inside
+		} else if born.number == 0 && t.served[e.Born].root != 0 {
+			return t.served[e.Born]
 		}
 	}
 	return t.at(e.Cause).inside
@@ -209,12 +223,15 @@ func (t *Tree) wake(e *sim.Event, in inside) inside {
 }
 
 // detach removes an event from an operation that has returned, unless it ends a disk operation or
-// computation of that operation.
+// computation of that operation, or its process still serves a call of it.
 func (t *Tree) detach(e *sim.Event, in inside) inside {
 	if _, open := t.open[uint64(in.root)]; open || in.root == 0 {
 		return in
 	}
 	if k := t.at(e.Cause).kind; k == sim.KindDisk || k == sim.KindWork {
+		return in
+	}
+	if _, serves := t.served[uint64(in.span)]; serves && (e.Born == uint64(in.span) || t.at(e.Born).inside.span == in.span) {
 		return in
 	}
 	if e.ProcID != 0 {
