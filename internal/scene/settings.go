@@ -1,0 +1,179 @@
+package scene
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/orrery-sim/orrery/scenarios"
+)
+
+// Setting is a knob of the open scenario.
+type Setting struct {
+	Name    string   `json:"name"`              // of the knob, such as services.stock.timeout
+	Service string   `json:"service,omitempty"` // if it is a setting of one service
+	Label   string   `json:"label"`             // the name without the service
+	Value   string   `json:"value"`             // in the run, also if it is inherited
+	Help    string   `json:"help"`
+	Choices []string `json:"choices"`          // values that are worth a try, with Value
+	Closed  bool     `json:"closed,omitempty"` // no other values are possible
+	Stated  bool     `json:"stated,omitempty"` // the file or the options set it
+	Common  bool     `json:"common,omitempty"` // it is stated, or people often change it
+}
+
+// Knobs with these prefixes are settings of services. The knob of one service can inherit from the knob for all.
+const (
+	forAll = "defaults."
+	forOne = "services."
+)
+
+// common are the settings that each service offers first.
+var common = []string{"replicas", "timeout", "tries"}
+
+// Settings returns the settings of a scenario in a run with some options. The stated ones come first.
+func Settings(s *scenarios.Scenario, o scenarios.Options) ([]Setting, error) {
+	values, err := s.Settings(o)
+	if err != nil {
+		return nil, err
+	}
+	knobs := map[string]*scenarios.Knob{}
+	for i := range s.System.Knobs {
+		knobs[s.System.Knobs[i].Name] = &s.System.Knobs[i]
+	}
+	stated := statedKnobs(s, o)
+	var first, others []Setting
+	for i := range s.System.Knobs {
+		k := &s.System.Knobs[i]
+		x := Setting{Name: k.Name, Label: strings.TrimPrefix(k.Name, forAll), Value: values[k.Name], Help: k.Help, Stated: stated[k.Name]}
+		like := k // the knob that knows the type
+		if rest, found := strings.CutPrefix(k.Name, forOne); found {
+			x.Service, x.Label, _ = strings.Cut(rest, ".")
+			x.Help = strings.TrimPrefix(x.Help, x.Service+": ")
+			if all := knobs[forAll+x.Label]; all != nil {
+				if like = all; all.Check(x.Value) != nil && x.Value == "default" {
+					x.Value = values[all.Name]
+				}
+			}
+		} else if k.Hidden && x.Value == k.Default {
+			continue
+		}
+		x.Closed = len(like.Choices) > 0 || like.Flips()
+		x.Common = x.Stated || slices.Contains(common, x.Label)
+		x.Choices = slices.DeleteFunc(choices(s, like, x), func(value string) bool { return value != x.Value && k.Check(value) != nil })
+		if x.Stated {
+			first = append(first, x)
+		} else {
+			others = append(others, x)
+		}
+	}
+	return append(first, others...), nil
+}
+
+// statedKnobs returns the names of the knobs that the file or the options set.
+func statedKnobs(s *scenarios.Scenario, o scenarios.Options) map[string]bool {
+	stated := map[string]bool{}
+	for _, given := range []scenarios.Values{s.Knobs, o.Knobs} {
+		for name := range given { // order-free: into a map
+			stated[name] = true
+		}
+	}
+	for _, f := range s.Described {
+		for i := 0; i+1 < len(f.Value.Content); i += 2 {
+			name, inner := f.Key.Value+"."+f.Value.Content[i].Value, f.Value.Content[i+1].Content
+			stated[name] = true
+			for k := 0; k < len(inner); k += 2 {
+				stated[name+"."+inner[k].Value] = true
+			}
+		}
+	}
+	return stated
+}
+
+// Texts that are worth a try, if the knob accepts them: to lift a limit, or to set one.
+var (
+	noLimits = []string{"none", "any"}
+	limits   = [][]string{{"10%", "50%"}, {"100/s", "1000/s"}, {"10", "100"}}
+)
+
+// amount is a whole number with a unit, such as 500/s.
+var amount = regexp.MustCompile(`^([0-9]{1,9})(%|/[a-z]+|)$`)
+
+// choices returns values for a setting: those of its lesson, and some around the present one.
+func choices(s *scenarios.Scenario, k *scenarios.Knob, x Setting) []string {
+	list := slices.Clone(k.Compare(x.Value))
+	if k.Text != nil && len(k.Choices) == 0 {
+		if found := amount.FindStringSubmatch(x.Value); found != nil {
+			n, _ := strconv.Atoi(found[1]) // digits
+			list = []string{strconv.Itoa(n/2) + found[2], x.Value, strconv.Itoa(2*n) + found[2]}
+		}
+		if !slices.Contains(noLimits, x.Value) {
+			list = append(list, noLimits...)
+		} else if i := slices.IndexFunc(limits, func(l []string) bool { return k.Check(l[0]) == nil }); i >= 0 {
+			list = append(list, limits[i]...)
+		}
+	} else if n, err := strconv.Atoi(x.Value); err == nil && n > 2 && k.Check(strconv.Itoa(n/2)) == nil {
+		list = append([]string{strconv.Itoa(n / 2)}, list...) // half of an odd number is no whole number
+	}
+	list = slices.Concat(list, taught(s)[x.Name], []string{x.Value})
+	seen := map[string]bool{}
+	return slices.DeleteFunc(list, func(value string) bool {
+		repeated := seen[value]
+		seen[value] = true
+		return repeated
+	})
+}
+
+// taught returns the values that the lesson of a scenario gives to knobs.
+func taught(s *scenarios.Scenario) map[string][]string {
+	values := map[string][]string{}
+	if s.Lesson != nil {
+		for _, step := range s.Lesson.Steps {
+			for _, name := range slices.Sorted(maps.Keys(step.Options.Knobs)) {
+				values[name] = append(values[name], step.Options.Knobs[name])
+			}
+		}
+	}
+	return values
+}
+
+// WorthComparing returns the setting whose values probably matter most. That is the first of these that exists:
+//
+//  1. a setting that the lesson of the scenario changes,
+//  2. one that the options change,
+//  3. one of a failing service that its commonest error names, such as limit for "rate limit",
+//  4. one that the file sets, and that does more than size the system,
+//  5. any with fixed choices, unless it is a setting of services: these matter only if a file uses them.
+//
+// The scene can be nil.
+func WorthComparing(s *scenarios.Scenario, o scenarios.Options, scene *Scene) (Setting, bool) {
+	list, err := Settings(s, o)
+	if err != nil {
+		return Setting{}, false
+	}
+	lesson := taught(s)
+	reasons := []func(x Setting) bool{
+		func(x Setting) bool { return lesson[x.Name] != nil },
+		func(x Setting) bool { return o.Knobs[x.Name] != "" },
+	}
+	if scene != nil {
+		for _, service := range scene.Services {
+			if words := strings.Fields(service.Total.Error); service.Health == Failing {
+				reasons = append(reasons, func(x Setting) bool { return x.Service == service.Name && slices.Contains(words, x.Label) })
+			}
+		}
+	}
+	reasons = append(reasons,
+		func(x Setting) bool { return x.Stated && !slices.Contains(common, x.Label) },
+		func(x Setting) bool { return x.Stated },
+		func(x Setting) bool { return x.Closed && x.Label == x.Name },
+		func(x Setting) bool { return x.Common },
+	)
+	for _, reason := range reasons {
+		if i := slices.IndexFunc(list, func(x Setting) bool { return len(x.Choices) > 1 && reason(x) }); i >= 0 {
+			return list[i], true
+		}
+	}
+	return Setting{}, false
+}

@@ -1,0 +1,131 @@
+package scene
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
+)
+
+// Move is what a person can do with a pending message.
+type Move string
+
+// The moves.
+const (
+	Deliver Move = "deliver" // now, before all other messages
+	Hold    Move = "hold"    // until it is delivered or dropped, or the faults end
+	Drop    Move = "drop"
+)
+
+// Pending is a message that was sent, and has not arrived.
+type Pending struct {
+	ID     uint64        `json:"id"` // the event that sent it
+	From   string        `json:"from"`
+	To     string        `json:"to"`
+	Name   string        `json:"name"`
+	Text   string        `json:"text"` // name and content
+	Sent   time.Duration `json:"sent_ns"`
+	Due    time.Duration `json:"due_ns"` // when it arrives if nobody touches it; 0 if it does not, as far as the record goes
+	Answer bool          `json:"answer,omitempty"`
+	Held   bool          `json:"held,omitempty"`
+	Lost   bool          `json:"lost,omitempty"` // it was dropped, and its sender will send it again, as TCP does
+	Moves  []Move        `json:"moves"`          // that are possible now
+}
+
+// Tray returns the messages that are pending after everything that happens at a time, the oldest first. The schedule
+// has the faults of the run, from which the tray knows the messages that are held.
+func Tray(rec *record.Run, schedule faults.Schedule, at time.Duration) []Pending {
+	made := map[string]time.Duration{} // the latest time of each move that is in force
+	for _, f := range schedule {
+		if f.At <= at && (f.For == 0 || at < f.At+f.For) {
+			made[f.Step.String()] = max(f.At, made[f.Step.String()], 1)
+		}
+	}
+	v := rec.At(rec.ByTime(at))
+	tray := []Pending{}
+	for _, m := range v.Flying {
+		if m.From < 0 || m.To < 0 || m.From == m.To {
+			continue
+		}
+		link := v.Links[record.Pair{From: m.From, To: m.To}]
+		p := Pending{
+			ID: m.Send, From: v.Nodes[m.From].Name, To: v.Nodes[m.To].Name, Name: record.Name(m.Body), Text: record.Describe(m.Body),
+			Sent: m.Sent, Answer: m.Answer, Held: link.Holds > 0 || made[Hold.step(m.Send)] > made[Drop.step(m.Send)], Moves: []Move{},
+		}
+		if m.Fate == sim.KindDeliver {
+			p.Due = m.Ended
+		}
+		if dropped := made[Drop.step(m.Send)]; dropped > 0 && !resent(rec, m.Send, dropped, at) {
+			p.Lost = true
+			tray = append(tray, p)
+			continue
+		}
+		if receiver := v.States[m.To]; link.Cuts == 0 && receiver != nil && receiver.Up {
+			p.Moves = append(p.Moves, Deliver)
+		}
+		if !p.Held {
+			p.Moves = append(p.Moves, Hold)
+		}
+		p.Moves = append(p.Moves, Drop)
+		tray = append(tray, p)
+	}
+	return tray
+}
+
+// resent reports whether a message was sent again in a period.
+func resent(rec *record.Run, send uint64, from, to time.Duration) bool {
+	var retries []uint64
+	rec.Skim(rec.ByTime(from)+1, true, int(rec.ByTime(to)-rec.ByTime(from)), func(o record.Outline) bool {
+		if o.Kind == sim.KindRetry {
+			retries = append(retries, o.Number)
+		}
+		return true
+	})
+	return slices.ContainsFunc(retries, func(event uint64) bool { return rec.SendOf(event) == send })
+}
+
+// step returns the text of the fault that makes a move.
+func (m Move) step(id uint64) string { return fmt.Sprintf("%s message %d", m, id) }
+
+// Intervene returns the fault that makes a move with a message of the [Tray]. The fault comes at most a microsecond
+// after the given time, and before the next event. Add it to the run's faults, run again, and go on at its time.
+func Intervene(rec *record.Run, schedule faults.Schedule, at time.Duration, move Move, id uint64) (faults.Fault, error) {
+	if !slices.Contains([]Move{Deliver, Hold, Drop}, move) {
+		return faults.Fault{}, fmt.Errorf("unknown move %q, expected deliver, hold or drop", move)
+	}
+	if !hasMoment(rec, at) {
+		return faults.Fault{}, errors.New("the run is still being replayed to this moment; try again when it is there")
+	}
+	tray := Tray(rec, schedule, at)
+	i := slices.IndexFunc(tray, func(p Pending) bool { return p.ID == id })
+	switch {
+	case i < 0:
+		return faults.Fault{}, fmt.Errorf("message %d is not pending at %v", id, at)
+	case slices.Contains(tray[i].Moves, move):
+	case tray[i].Lost:
+		return faults.Fault{}, fmt.Errorf("message %d is lost until %s sends it again", id, tray[i].From)
+	case move == Hold:
+		return faults.Fault{}, fmt.Errorf("message %d is held already", id)
+	default:
+		return faults.Fault{}, fmt.Errorf("message %d cannot arrive now: %s is down, or the link to it is cut", id, tray[i].To)
+	}
+	when := at.Truncate(time.Microsecond) + time.Microsecond
+	if next, found := rec.Event(rec.ByTime(at) + 1); found && next.At <= when {
+		when = at + 1
+	}
+	step, err := faults.ParseStep(move.step(id))
+	return faults.Fault{When: faults.When{At: when}, Step: step}, err
+}
+
+// NextSend returns the first time after another at which a node sends a message to another node.
+func NextSend(rec *record.Run, after time.Duration) (at time.Duration, found bool) {
+	rec.Skim(rec.ByTime(after)+1, true, int(rec.Events()), func(o record.Outline) bool {
+		at, found = o.At, o.Kind == sim.KindSend && o.Node != o.Peer && o.At > after
+		return !found
+	})
+	return at, found
+}
