@@ -26,12 +26,14 @@ type cpu struct {
 	sliceEnd    uint64        // key of the event that ends time slices; 0 if none
 	last        turn
 	time        coreTime
+	quota       *quota // nil without a limit
 }
 
 // coreTime is summed over the cores, and survives crashes.
 type coreTime struct {
 	used, available time.Duration
-	at              int64 // until when
+	up              time.Duration // of the node, not summed
+	at              int64         // until when
 }
 
 // A job is the work of one process.
@@ -145,11 +147,14 @@ func (c *cpu) startJob(j job) {
 	p := j.p
 	p.onKill = c
 	p.blocked, p.since = "Work", p.w.now
-	if !p.node.paused {
+	if !p.node.paused && !c.quota.isThrottled() {
 		j.schedule()
 	}
 	p.node.countCPU()
 	c.jobs = append(c.jobs, j)
+	if c.quota != nil {
+		c.quota.enforce()
+	}
 	if c.queue.head != nil {
 		c.endSlices(p.w)
 	}
@@ -291,7 +296,10 @@ func (q *cpuQueue) killed(p *Proc) {
 // reset removes all jobs and waiting processes after a crash.
 func (c *cpu) reset(w *World) {
 	w.cancel(c.sliceEnd)
-	*c = cpu{cores: c.cores, speed: c.speed, time: c.time}
+	*c = cpu{cores: c.cores, speed: c.speed, time: c.time, quota: c.quota}
+	if c.quota != nil {
+		c.quota.reset()
+	}
 }
 
 // SetCores changes the number of cores, which must be at least 1. Running work continues, so a
@@ -333,7 +341,7 @@ func (c *cpu) setSpeed(n *Node, factor float64) {
 	}
 	for i := range c.jobs {
 		j := &c.jobs[i]
-		if n.paused {
+		if n.paused || c.quota.isThrottled() {
 			scale(j)
 		} else if j.p.wake != 0 {
 			j.left = time.Duration(j.due - n.w.now)
@@ -361,9 +369,13 @@ func (n *Node) Cores() (all, busy int) { return n.cpu.cores, n.cpu.busy }
 func (n *Node) WorkQueue() int { return n.cpu.waiting }
 
 // CPUTime returns how long the cores have worked so far, and how long they could have worked while the node was up.
-// Both are summed over the cores. Unfinished work counts, and so does that of [Node.Stress].
+// Both are summed over the cores. Unfinished work counts, and so does that of [Node.Stress]. No more time is available than
+// [Node.LimitCPU] allows.
 func (n *Node) CPUTime() (used, available time.Duration) {
 	n.countCPU()
+	if t, q := &n.cpu.time, n.cpu.quota; q != nil {
+		return t.used, max(t.used, time.Duration(min(float64(t.available), float64(q.cores*float64(t.up)))))
+	}
 	return n.cpu.time.used, n.cpu.time.available
 }
 
@@ -376,7 +388,8 @@ func (n *Node) countCPU() {
 		return
 	}
 	c.time.available += passed * time.Duration(max(c.cores, len(c.jobs)))
-	if !n.paused {
+	c.time.up += passed
+	if !n.paused && !c.quota.isThrottled() {
 		c.time.used += passed * time.Duration(len(c.jobs))
 	}
 }

@@ -46,6 +46,7 @@ type Node struct {
 	conns       []*Conn // open connections, and some that have ended
 	pools       map[address]*pool
 	lastPool    *pool
+	disabled    int    // see Disable
 	powerLoss   uint64 // number of the event of its latest power loss
 
 	mostConns   int             // 0 if there is no limit
@@ -194,12 +195,12 @@ func (n *Node) killAll() {
 	}
 }
 
-// Restart boots the node. If it is up, it crashes first.
+// Restart boots the node, unless it is disabled. If it is up, it crashes first.
 func (n *Node) Restart() {
 	if n.up {
 		n.crash()
 	}
-	if !n.up && !n.w.watch.hung { // a deferred function can have restarted it
+	if !n.up && n.disabled == 0 && !n.w.watch.hung { // a deferred function can have restarted it
 		n.start()
 	}
 	n.endCaller()
@@ -214,7 +215,9 @@ func (n *Node) Pause() {
 	}
 	n.countCPU()
 	n.paused = true
-	n.cpu.pause()
+	if !n.cpu.quota.isThrottled() {
+		n.cpu.pause()
+	}
 	n.w.emit(&fact{kind: KindPause, node: n, cause: n.w.cause})
 }
 
@@ -229,7 +232,12 @@ func (n *Node) Resume() {
 	n.paused = false
 	before := w.cause
 	w.cause = w.emit(&fact{kind: KindResume, node: n, cause: before})
-	n.cpu.resume()
+	if !n.cpu.quota.isThrottled() {
+		n.cpu.resume()
+	}
+	if n.cpu.quota != nil {
+		n.cpu.quota.enforce()
+	}
 	if len(n.postponed) != 0 {
 		w.fireAfter(0, n, 0)
 	}
@@ -333,6 +341,15 @@ func (n *Node) Supervise() { n.supervised = true }
 
 // Supervised reports whether [Node.Supervise] was called.
 func (n *Node) Supervised() bool { return n.supervised }
+
+// Disable keeps the node from booting again until enable is called, once. It does not end a program that runs.
+func (n *Node) Disable() (enable func()) {
+	n.disabled++
+	return func() { n.disabled-- }
+}
+
+// Disabled reports whether [Node.Disable] keeps the node from booting.
+func (n *Node) Disabled() bool { return n.disabled > 0 }
 
 // SetLabel sets a label. Faults and checks can select nodes by their labels.
 func (n *Node) SetLabel(name, value string) {
