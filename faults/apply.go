@@ -147,7 +147,7 @@ func wipe(a *actionRun) (func(), error) {
 
 // restart skips nodes that another fault keeps down.
 func restart(a *actionRun) (func(), error) {
-	a.nodes = slices.DeleteFunc(a.nodes, func(m *machine) bool { return m.crashes > 0 })
+	a.nodes = slices.DeleteFunc(a.nodes, func(m *machine) bool { return m.crashes > 0 || m.node.Disabled() })
 	if len(a.nodes) == 0 {
 		return nil, errors.New("another fault keeps it down")
 	}

@@ -176,6 +176,11 @@ var Catalog = withForms([]Entry{
 		Undo: "the program starts again", apply: kill, affects: missed,
 	},
 	{
+		Name: "disable", Syntax: "disable <nodes>", Example: "at 5s for 3s: disable n1",
+		Doc:  "Kills the node's program, and keeps Kubernetes from restarting it, as Chaos Mesh's pod-failure does. Elsewhere it runs as kill.",
+		Undo: "the program may start again", apply: disable, affects: missed,
+	},
+	{
 		Name: "terminate", Syntax: "terminate <nodes>", Example: "at 5s for 3s: terminate leader",
 		Doc:  "Sends SIGTERM to the node's program. A program that handles it can finish its work for up to 30 s; others end at once, as with kill.",
 		Undo: "the program starts again", apply: terminate, affects: missed,

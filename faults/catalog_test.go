@@ -50,6 +50,7 @@ var samples = []struct {
 	{act: "load ramp 5x over 1s"},
 	{act: "crash n1"},
 	{act: "kill n1"},
+	{act: "disable n1"},
 	{act: "terminate n1"},
 	{act: "crash c1"},
 	{act: "out-of-memory 1 n1"},

@@ -120,23 +120,27 @@ func (p *Plan) Add(f Fault) error {
 func (p *Plan) schedule(f Fault) {
 	f = f.current()
 	p.watchSpelling(f)
+	line := f.String()
+	if !hasSupervisor(p.world) {
+		f.Step = disableAsKill(f.Step)
+	}
 	key := (Fault{When: When{At: f.At, After: f.After}, Step: f.Step}).String()
 	p.equal[key]++
 	if n := p.equal[key]; n > 1 {
 		key = fmt.Sprintf("%s #%d", key, n)
 	}
-	r := &faultRun{plan: p, fault: f, line: f.String(), rand: p.world.Rand("fault", key), scope: &scope{until: f.Until.Time}}
+	r := &faultRun{plan: p, fault: f, line: line, event: f.String(), rand: p.world.Rand("fault", key), scope: &scope{until: f.Until.Time}}
 	if f.After.isZero() {
-		p.at(f.At, r.line, r.scope, r.begin)
+		p.at(f.At, r.event, r.scope, r.begin)
 		return
 	}
 	if m := f.After.moment; !m.isZero() {
-		r.await(m, f.At, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
+		r.await(m, f.At, r.scope, func() { r.inNewEvent(r.event, r.scope, r.begin) })
 		return
 	}
 	p.conditional = append(p.conditional, f)
 	p.at(f.At, "waiting for "+f.After.String(), r.scope, func() {
-		r.when(f.After, r.scope, func() { r.inNewEvent(r.line, r.scope, r.begin) })
+		r.when(f.After, r.scope, func() { r.inNewEvent(r.event, r.scope, r.begin) })
 	})
 }
 

@@ -263,7 +263,7 @@ func (r *resolver) pattern(name string) ([]string, error) {
 	default:
 		return r.nodeOrRole(name)
 	}
-	names := r.nodes(matches)
+	names := r.nodes(func(n *sim.Node) bool { return matches(n) && !r.isDeleted(n) })
 	if len(names) == 0 && r.inSet {
 		return []string{}, nil
 	}

@@ -12,7 +12,8 @@ import (
 type faultRun struct {
 	plan     *Plan
 	fault    Fault
-	line     string
+	line     string // as it was given
+	event    string // the text of the event with which it begins
 	rand     *sim.Rand
 	scope    *scope // of all repetitions
 	next     int    // how often "next" was resolved
@@ -133,7 +134,7 @@ func (r *faultRun) repeat(n int) {
 		return
 	}
 	if f.Every > 0 && n != f.Times {
-		r.at(r.now()+f.Every, r.line, r.scope, func() { r.repeat(n + 1) })
+		r.at(r.now()+f.Every, r.event, r.scope, func() { r.repeat(n + 1) })
 	}
 	duration := f.For
 	if left := f.Until.Time - r.now(); f.Until.Time > 0 && (duration == 0 || left < duration) {

@@ -26,7 +26,7 @@ func whyIdle(t *testing.T, c *toy, line string) string {
 // TestIdleFaults runs every fault on nodes that do nothing, and on nodes that do everything.
 func TestIdleFaults(t *testing.T) {
 	alwaysWorks := map[string]bool{
-		"load": true, "load ramp": true, "crash": true, "kill": true, "terminate": true, "power-loss": true,
+		"load": true, "load ramp": true, "crash": true, "kill": true, "disable": true, "terminate": true, "power-loss": true,
 		"wipe": true, "pause": true, "clock drift": true, "disk torn-write": true, // the example crashes the node
 	}
 	for _, e := range faults.Catalog {

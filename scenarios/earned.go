@@ -206,7 +206,7 @@ func (r *Run) hidesLoss() bool {
 }
 
 // stopping are the faults that take the memory of a node.
-var stopping = []string{"crash", "kill", "terminate", "out-of-memory", "power-loss", "wipe", "restart"}
+var stopping = []string{"crash", "kill", "disable", "terminate", "out-of-memory", "power-loss", "wipe", "restart"}
 
 // crashes returns the times at which faults took the memory of a server. At the start, it has none.
 func (r *Run) crashes() []time.Duration {

@@ -48,7 +48,11 @@ func (r *reader) pod(spec *yaml.Node) *experiment {
 		x.lasts = restartTime
 		r.note(spec, "%s: the node starts again after %v, with its disk", name, restartTime)
 	}
-	x.step = on(nodes(r.term(&s, spec)), action("kill"))
+	verb := "kill"
+	if name == "pod-failure" {
+		verb = "disable"
+	}
+	x.step = on(nodes(r.term(&s, spec)), action(verb))
 	return x
 }
 

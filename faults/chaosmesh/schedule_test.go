@@ -14,7 +14,8 @@ func timesOf(spec string) string {
 	if err != nil {
 		return err.Error()
 	}
-	return strings.NewReplacer("\n", "; ", ": kill all", "", "for 1s ", "").Replace(strings.TrimSpace(d.Faults.String()))
+	short := strings.NewReplacer("\n", "; ", ": kill all", "", ": disable all", "", "for 1s ", "")
+	return short.Replace(strings.TrimSpace(d.Faults.String()))
 }
 
 const (

@@ -27,6 +27,7 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )
 
@@ -73,6 +74,9 @@ func For(s *scenarios.Scenario) Cluster {
 func (c Cluster) can(cluster faults.Cluster, verb string) bool {
 	if strings.HasPrefix(verb, "stall") {
 		return false // programs stall by themselves, and other systems have no goroutines
+	}
+	if verb == "disable" && !slices.ContainsFunc(cluster.World().Nodes(), (*sim.Node).Supervised) {
+		return false // it would be kill again
 	}
 	if strings.HasSuffix(verb, " message") {
 		return false // only a run knows which messages are in flight
@@ -137,7 +141,10 @@ func (c Cluster) within(drawn []faults.Fault) faults.Schedule {
 }
 
 // takesDown are the kinds of faults that stop servers from working.
-var takesDown = []string{"partition", "isolate", "bridge", "cut", "clog", "hold", "crash", "kill", "terminate", "out-of-memory", "power-loss", "wipe", "restart", "pause"}
+var takesDown = []string{
+	"partition", "isolate", "bridge", "cut", "clog", "hold",
+	"crash", "kill", "disable", "terminate", "out-of-memory", "power-loss", "wipe", "restart", "pause",
+}
 
 // down returns the maximum number of servers that a schedule can stop at the same time, while
 // one of its faults is active.

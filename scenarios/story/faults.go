@@ -57,7 +57,7 @@ func (f *fault) touches(nodes ...string) bool {
 
 // stopsNode reports whether the fault ends the program of its nodes.
 func (f *fault) stopsNode() bool {
-	return slices.Contains([]string{"crash", "power-loss", "restart", "wipe", "kill", "terminate"}, f.Name)
+	return slices.Contains([]string{"crash", "power-loss", "restart", "wipe", "kill", "disable", "terminate"}, f.Name)
 }
 
 // separates reports whether the fault cuts links.
@@ -101,6 +101,7 @@ var effects = map[string]string{
 	"duplicate":          "The network delivers $1 of the datagrams on $nodes twice",
 	"reorder":            "Later messages overtake $1 of the datagrams on $nodes",
 	"corrupt":            "The network damages $1 of the packets on $nodes",
+	"disable":            "The program of $nodes is killed, and cannot start",
 	"kill":               "The program of $nodes is killed",
 	"wipe":               "$nodes crash$es, and the disk is erased",
 	"clock strobe":       "The clock of $nodes jumps forth and back by $1",
