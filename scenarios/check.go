@@ -43,6 +43,9 @@ type Check struct {
 	// Liveness means that the claim is about running, recovery or speed, and not about right answers or data.
 	// All others are safety checks. A run is unknown if it has safety checks and tested none.
 	Liveness bool
+	// Added marks a check that the system got after runs of it were stored. It counts in the hash of a run only if it is
+	// violated, so that those runs keep their hashes.
+	Added bool
 }
 
 // Result is the verdict of one check on one run.
@@ -66,6 +69,7 @@ type Result struct {
 
 	History  *checker.Result `json:"-"` // from a check of the history
 	mentions []any           // the values in the reason
+	added    bool            // see Check.Added
 	unlisted bool            // the check does not apply
 	skipped  bool            // it needs a complete run, and Options.Until ended the run early
 }

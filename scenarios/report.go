@@ -307,6 +307,9 @@ func (r *Report) hash(earlier uint64, ops []checker.Operation) string {
 		verdicts []verdict
 	}{events: r.eventHash ^ earlier, ops: ops}
 	for _, c := range r.results {
+		if c.added && c.Verdict != checker.Violated {
+			continue
+		}
 		if c.Verdict == checker.NotTested { // a better count of chances must not change the hash
 			c.Verdict = checker.OK
 		}

@@ -476,7 +476,7 @@ func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 			ended = worse(ended, r.guard("check "+name, func() { r.weigh(c, &res, chances[name]) }))
 		}
 		r.findEvidence(&res)
-		res.Check, res.Claim = c.Name, c.Claim
+		res.Check, res.Claim, res.added = c.Name, c.Claim, c.Added
 		results = append(results, res)
 	}
 	return results, ended
