@@ -18,7 +18,7 @@ type Cluster struct {
 	ControlPlane string // its node
 	Machines     []Machine
 	Workloads    []Workload
-	Pods         []Pod // without those that are deleted
+	Pods         []Pod // without those that are deleted and have stopped
 }
 
 // Machine runs pods. It is named after its kubelet's node.
@@ -30,9 +30,10 @@ type Machine struct {
 
 // Workload is a Deployment or a StatefulSet.
 type Workload struct {
-	Name     string
-	Stateful bool
-	Replicas int // that it should have
+	Name      string
+	Namespace string // "" if it names none
+	Stateful  bool
+	Replicas  int // that it should have
 
 	Wanted  int // the version that somebody has asked for
 	Updated int // the version that the controller rolls out
@@ -41,10 +42,15 @@ type Workload struct {
 	LeastAvailable int  // pods that a Deployment needs to count as available
 	Stuck          bool // a rollout has made no progress within its deadline
 
-	Request     int // CPU time of a pod, in thousandths of a core
-	Least, Most int // limits of the autoscaler; Most is 0 without one
-	Budgeted    bool
-	Healthy     int // pods that its disruption budget demands
+	Request     int   // CPU time of a pod, in thousandths of a core
+	CPULimit    int   // in the same unit, or 0
+	MemoryLimit int64 // in bytes, or 0
+
+	Least, Most          int // limits of the autoscaler; Most is 0 without one
+	ScaledFrom, ScaledTo int // the replicas before and after its last look
+
+	Budgeted bool
+	Healthy  int // pods that its disruption budget demands
 }
 
 // Pod is a pod with one container. Once it has started, its name is that of a node.
@@ -57,7 +63,17 @@ type Pod struct {
 	Ready    bool
 	Leaving  bool // it is being deleted
 	Restarts int
+	LastEnd  End // "" if its container has never ended
 }
+
+// End is the reason that Kubernetes gives for the end of a container.
+type End string
+
+// The reasons.
+const (
+	Error     End = "Error"
+	OOMKilled End = "OOMKilled"
+)
 
 // Phase says what the container of a pod does.
 type Phase uint8

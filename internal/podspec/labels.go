@@ -41,6 +41,14 @@ func (l Label) Check(service string) error {
 	return nil
 }
 
+// Namespace returns the namespace of the pods, or "" if they name none.
+func (s *Spec) Namespace() string {
+	if i := slices.IndexFunc(s.Labels, func(l Label) bool { return l.Name == LabelNamespace }); i >= 0 {
+		return s.Labels[i].Value
+	}
+	return ""
+}
+
 // CheckNamespace returns why a text is not the name of a namespace, or nil.
 func CheckNamespace(name string) error {
 	if !isNamespace.MatchString(name) {

@@ -49,6 +49,8 @@ type mutants struct {
 	StaleCache        bool `breaks:"Kubernetes creates a pod again if it does not see the first one yet" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	RoundsUp          bool `breaks:"Kubernetes rounds up how many pods a rolling update may take away" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	ForgetsPod        bool `breaks:"Kubernetes replaces a pod with a stable name while the old one may still run" scenario:"stateful" check:"stable-names" seeds:"2"`
+	ForgetsPeak       bool `breaks:"the autoscaler removes pods at the first lull" scenario:"dumbbell" check:"autoscaling" seeds:"2"`
+	IgnoresPolicies   bool `breaks:"the autoscaler exceeds the rate of its policies" scenario:"dumbbell" check:"autoscaling" seeds:"2"`
 	PrioritiesIgnored bool `breaks:"a full queue rejects the newest request, whatever its priority" scenario:"shed-priority" check:"objectives" seeds:"2"`
 }
 

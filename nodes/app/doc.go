@@ -68,6 +68,9 @@
 // those that crash, replaces those of lost machines, and scales services that have the setting scale.
 // "crash machine-1" is a power loss of a machine with all its pods, "do deploy web" a rolling update.
 //
+// Probes, limits and the way in which a pod stops are settings, such as "readiness: http every 5s failures 2",
+// "cpu-limit: 250m" and "pre-stop: 5s". A pod that "kill" ends is restarted at once; "disable" keeps it down.
+//
 // Stores are StatefulSets, and so are services with the setting stateful. Their pods keep their names and disks, and start
 // one after the other.
 //

@@ -37,6 +37,8 @@ type deployed struct {
 	died  []time.Duration // when each replica went down, or 0
 	used  []time.Duration // CPU time of the finished work of each replica, for the autoscaler
 
+	removed map[string]bool // pods that are deleted for good
+
 	pieces int            // of each key in a store, at the start
 	sold   map[string]int // of these
 }
@@ -128,7 +130,7 @@ func (a *app) deploy(c *scenarios.Cluster, values scenarios.Values, injected mut
 	c.SetState(r)
 	knobs := make([]scenarios.Values, len(a.services))
 	for i, s := range a.services {
-		d := &deployed{service: s, sold: map[string]int{}}
+		d := &deployed{service: s, sold: map[string]int{}, removed: map[string]bool{}}
 		d.settings, knobs[i] = a.resolve(s, values)
 		if s.store != nil {
 			d.pieces = kit.Settings[storeSettings](knobs[i]).Pieces

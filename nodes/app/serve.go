@@ -177,6 +177,8 @@ func (s *server) serve(p *sim.Proc, m sim.Message) (any, error) {
 		return nil, nil
 	case Probe:
 		return Answer{Draining: s.draining}, s.checkHealth(p)
+	case httpProbe:
+		return nil, s.answerProbe(p)
 	case Cancel:
 		const late = 10 * time.Second // until then the request has begun or will not come
 		s.cancelled[m] = true

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/nodes/app/kube"
 	"github.com/orrery-sim/orrery/nodes/app/policy"
 	"github.com/orrery-sim/orrery/nodes/kit"
@@ -68,6 +69,20 @@ type settings struct {
 	Scale       scale         `default:"none" help:"with kubernetes: limits and target of the autoscaler, such as 2-10 at 50%, in percent of the CPU time in request"`
 	Request     int           `default:"1000" min:"1" help:"with kubernetes: CPU time that a pod asks for, in thousandths of a core"`
 	Starts      time.Duration `default:"3s" min:"0s" help:"with kubernetes: time until a new pod runs: it is scheduled, its image is pulled, and its program starts"`
+
+	Readiness   podspec.Probe `default:"cluster" help:"with kubernetes: readiness probe, such as http every 5s failures 2, or none"`
+	Liveness    podspec.Probe `default:"none" help:"with kubernetes: probe whose failure restarts a pod, such as http after 20s timeout 3s"`
+	Startup     podspec.Probe `default:"none" help:"with kubernetes: probe that must pass before the others begin, such as tcp failures 30"`
+	WarmUp      time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a program refuses connections after each start"`
+	MinReady    time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a new pod must be ready before a rollout goes on"`
+	PreStop     time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a deleted pod serves on before it gets SIGTERM"`
+	GracePeriod time.Duration `default:"30s" min:"0s" help:"with kubernetes: time for pre-stop and drain, after which a pod is killed"`
+
+	CPULimit    podspec.CPU     `default:"none" help:"with kubernetes: CPU time at which a pod is throttled, such as 250m or 2"`
+	Memory      podspec.Memory  `default:"none" help:"with memory-limit: memory that a pod uses, such as 100Mi + 2Mi per request"`
+	MemoryLimit podspec.Bytes   `default:"none" help:"with kubernetes: memory at which a pod is killed, such as 256Mi"`
+	ScaleUp     podspec.Scaling `default:"cluster" help:"with scale: how fast pods are added, such as 4 per 1m or 50% per 1m; or never"`
+	ScaleDown   podspec.Scaling `default:"cluster" help:"with scale: how fast pods are removed, such as 1 per 1m after 5m; or never"`
 
 	Drain time.Duration `default:"1s" min:"0s" help:"how long a replica that must stop (SIGTERM) serves on while its callers turn to others; 0s: it stops at once"`
 }

@@ -106,7 +106,8 @@ func TestRollouts(t *testing.T) {
 
 // TestAllNames finds a series for each metric that is said to exist.
 func TestAllNames(t *testing.T) {
-	s := simulate(t, podsApp+"faults: ['at 2s: do deploy-broken web', 'at 2s: do drain kubelet-1']\nrun: 20s", time.Second)
+	const limits = "defaults: {cpu-limit: 500m, memory-limit: 1Gi}\n"
+	s := simulate(t, podsApp+limits+"faults: ['at 2s: do deploy-broken web', 'at 2s: do drain kubelet-1']\nrun: 20s", time.Second)
 	series := s.meter.Scraper().Read(func(string) bool { return true }, nil).Series
 	for _, name := range scrape.Names() {
 		if !slices.ContainsFunc(series, func(s *scrape.Series) bool { return s.Name == name && len(s.Points) > 0 }) {

@@ -168,7 +168,7 @@ func (m *Meter) crashed(e *sim.Event) {
 // cpuTime returns the CPU time that the node had used at a time since the previous event, after which it had state s.
 func (n *node) cpuTime(s *record.State, at time.Duration) time.Duration {
 	used, _ := n.CPUTime()
-	if s.Up && !s.Paused {
+	if _, throttled := n.Throttling(); s.Up && !s.Paused && throttled == 0 { // a throttled core is busy, but uses no time
 		used -= time.Duration(s.Busy) * max(0, n.World().Now()-at)
 	}
 	return used

@@ -3,7 +3,6 @@ package kube
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -25,6 +24,7 @@ type Config struct {
 	Grace     time.Duration `default:"50s" min:"1s" help:"silence after which a machine is taken for lost"`
 	Evict     time.Duration `default:"5m" min:"0s" help:"time after which the pods of a lost machine are replaced"`
 	Window    time.Duration `default:"5m" min:"0s" help:"the autoscaler removes pods only if they were not needed for so long"`
+	Lag       time.Duration `default:"0s" min:"0s" help:"time until proxies follow a change of the endpoints; rounded up to sync"`
 }
 
 // Deployment is a program, and the number of pods that should run it.
@@ -47,14 +47,12 @@ type Deployment struct {
 	broken   int           // the version that crashes when it starts, or 0
 	pods     []*Pod        // without those that are being deleted, oldest first
 	created  int
-	advice   []advice // of the autoscaler, latest last
-	lastTick time.Duration
 	progress progress
-}
 
-type advice struct {
-	at       time.Duration
-	replicas int
+	declared   int    // the replicas at the beginning
+	deleted    []*Pod // without stable names; their containers may still run
+	autoscaler autoscaler
+	decisions  []decision // of the autoscaler, for the check
 }
 
 // Program is what the pods of a deployment run.
@@ -77,6 +75,10 @@ type Pod struct {
 	leaving bool   // it is being deleted, and its name is not free yet
 	host    string // with a stable name: the machine that has started it last
 
+	started time.Duration // when its container did
+	warming bool          // its program does not listen yet
+	seal    *seal         // once its kubelet has learned that it is deleted
+
 	status
 }
 
@@ -87,6 +89,8 @@ type Cluster struct {
 	View                         // of the control plane
 	Excess      scenarios.Result // of its rolling updates: violated since one left its limits
 	Twin        scenarios.Result // violated since a pod was started while another one with its name ran
+	Scaling     scenarios.Result // violated since an autoscaler broke one of its rules
+	announced   []announcement
 	world       *sim.World
 	deployments []*Deployment
 	machines    []*machine
@@ -98,6 +102,9 @@ type Mutants struct {
 	StaleCache bool // pods that were created a moment ago are not counted
 	RoundsUp   bool // the number of pods that may be missing is rounded up
 	ForgetsPod bool // the name of a pod is free as soon as its machine is lost
+
+	ForgetsPeak     bool // the autoscaler has no stabilization windows
+	IgnoresPolicies bool // the autoscaler changes the replicas at any rate
 }
 
 // View is what a part of the cluster knows. A change replaces the endpoints.
@@ -111,12 +118,15 @@ type machine struct {
 	heard time.Duration
 	lost  bool
 
-	drained bool // it gets no more pods, and its pods move away
+	tainted bool          // it is lost, and the time until its pods are evicted runs
+	spared  time.Duration // when that time last stood still
+	drained bool          // it gets no more pods, and its pods move away
 }
 
 // Place adds a cluster to the world, in which all pods already run. The function tell records milestones.
 func Place(w *sim.World, c Config, m Mutants, deployments []*Deployment, tell func(p *sim.Proc, text string)) *Cluster {
 	k := &Cluster{Config: c, Mutants: m, Excess: scenarios.Result{Verdict: checker.OK}, Twin: scenarios.Result{Verdict: checker.OK}, world: w, deployments: deployments, tell: tell}
+	k.Scaling = scenarios.Result{Verdict: checker.OK}
 	for _, name := range Nodes(c)[1:] {
 		k.machines = append(k.machines, &machine{name: name})
 	}
@@ -127,9 +137,10 @@ func Place(w *sim.World, c Config, m Mutants, deployments []*Deployment, tell fu
 			pod.ready, pod.phase = true, inventory.Running
 			k.add(d, pod)
 		}
+		d.declared, d.autoscaler = d.Replicas, k.newAutoscaler(d)
 		k.trackProgress(d)
 	}
-	k.publish()
+	k.View = k.endpoints()
 	w.Node(ControlPlane, k.control)
 	for _, m := range k.machines {
 		m.View = k.View
@@ -184,7 +195,7 @@ func (k *Cluster) On(machine int) []string {
 	name := k.machines[machine].name
 	names := []string{name}
 	for _, d := range k.deployments {
-		for _, pod := range d.pods {
+		for _, pod := range slices.Concat(d.pods, k.terminating(d)) {
 			if pod.machine == name {
 				names = append(names, pod.Name)
 			}
@@ -232,7 +243,9 @@ func (k *Cluster) evict(d *Deployment) {
 func (k *Cluster) delete(d *Deployment, which func(pod *Pod) bool) {
 	d.pods = slices.DeleteFunc(d.pods, func(pod *Pod) bool {
 		isChosen := which(pod)
-		pod.leaving = pod.leaving || isChosen
+		if pod.leaving = pod.leaving || isChosen; isChosen && d.Policy == "" {
+			d.retire(pod)
+		}
 		return isChosen && (d.Policy == "" || pod.machine == "" || k.ForgetsPod)
 	})
 }
@@ -240,6 +253,11 @@ func (k *Cluster) delete(d *Deployment, which func(pod *Pod) bool) {
 // available reports whether requests can go to a pod.
 func (k *Cluster) available(pod *Pod) bool {
 	return pod.ready && !pod.leaving && !k.machine(pod.machine).lost
+}
+
+// proven reports whether a pod has been available for long enough that a rolling update relies on it (minReadySeconds).
+func (k *Cluster) proven(d *Deployment, pod *Pod) bool {
+	return k.available(pod) && (pod.since == 0 || k.world.Now()-pod.since >= d.Spec.MinReady)
 }
 
 // create returns a new pod, which has no machine yet.
@@ -279,56 +297,6 @@ func (k *Cluster) schedule(pod *Pod) {
 	}
 }
 
-// add adds the node of a pod to the world, where it boots. The servers of a store have one already.
-func (k *Cluster) add(d *Deployment, pod *Pod) *sim.Node {
-	n := k.world.Lookup(pod.Name)
-	if pod.host = pod.machine; n == nil {
-		d.Added(pod.Name)
-		n = k.world.Node(pod.Name, func(p *sim.Proc) {
-			if d.isBroken(pod) {
-				p.Node().Kill()
-			}
-			d.Boot(p)
-		})
-	}
-	pod.boot = 1
-	d.label(n, pod)
-	n.Supervise()
-	return n
-}
-
-// label gives the node of a pod its labels. One with a stable name can get another machine and revision.
-func (d *Deployment) label(n *sim.Node, pod *Pod) {
-	n.SetLabel(podspec.LabelService, d.Name)
-	n.SetLabel("app", d.Name)
-	for _, l := range d.Spec.Labels {
-		n.SetLabel(l.Name, l.Value)
-	}
-	n.SetLabel(podspec.LabelRevision, strconv.Itoa(pod.version+1))
-	labelMachine(n, pod.machine)
-}
-
-// labelMachine notes that a node is on the machine of a kubelet.
-func labelMachine(n *sim.Node, kubelet string) {
-	n.SetLabel(podspec.LabelMachine, "machine-"+strings.TrimPrefix(kubelet, "kubelet-"))
-	n.SetLabel(podspec.LabelHostname, kubelet)
-}
-
-func (d *Deployment) isBroken(pod *Pod) bool { return pod.version > 0 && pod.version == d.broken }
-
-// publish makes the endpoints known to the control plane.
-func (k *Cluster) publish() {
-	now := map[string][]string{}
-	for _, d := range k.deployments {
-		for _, pod := range d.pods {
-			if k.available(pod) {
-				now[d.Name] = append(now[d.Name], pod.Name)
-			}
-		}
-	}
-	k.Endpoints = now
-}
-
 // control is the program of the control plane.
 func (k *Cluster) control(p *sim.Proc) {
 	p.Show(func() []sim.Field {
@@ -356,7 +324,9 @@ func (k *Cluster) control(p *sim.Proc) {
 		if p.Elapsed()-last >= autoscale {
 			last += autoscale
 		}
-		k.publish()
+		if !k.isCutOff(p) {
+			k.publish()
+		}
 	}
 }
 
@@ -370,7 +340,12 @@ func (k *Cluster) hear(p *sim.Proc, r Report) Orders {
 	o := Orders{View: k.View}
 	for _, d := range k.deployments {
 		d.pods = slices.DeleteFunc(d.pods, func(pod *Pod) bool {
-			return pod.leaving && pod.machine == r.Machine && !slices.ContainsFunc(r.Pods, func(s Status) bool { return s.Pod == pod.Name })
+			runs := slices.ContainsFunc(r.Pods, func(s Status) bool { return s.Pod == pod.Name })
+			isFree := pod.leaving && pod.machine == r.Machine && !runs
+			if isFree {
+				pod.bury(k.world.Lookup(pod.Name))
+			}
+			return isFree
 		})
 		for _, pod := range d.pods {
 			if pod.machine != r.Machine || pod.leaving {
@@ -386,27 +361,6 @@ func (k *Cluster) hear(p *sim.Proc, r Report) Orders {
 		}
 	}
 	return o
-}
-
-// watchMachines finds machines that are silent, and deletes their pods if they stay so.
-func (k *Cluster) watchMachines(p *sim.Proc) {
-	for _, m := range k.machines {
-		silent := p.Elapsed() - m.heard
-		if silent > k.Grace && !m.lost {
-			m.lost = true
-			k.tell(p, "takes "+m.name+" for lost")
-		}
-		if m.lost && silent > k.Grace+k.Evict {
-			for _, d := range k.deployments {
-				k.delete(d, func(pod *Pod) bool {
-					if pod.machine == m.name && !pod.leaving && d.Policy != "" && !k.ForgetsPod {
-						k.tell(p, "waits for "+m.name+" before it replaces "+pod.Name)
-					}
-					return pod.machine == m.name
-				})
-			}
-		}
-	}
 }
 
 // reconcile takes the next step towards the number and the version of pods that a deployment should have.
@@ -436,13 +390,13 @@ func (k *Cluster) reconcile(p *sim.Proc, d *Deployment) {
 			continue
 		}
 		count.All++
-		if k.available(pod) {
+		if k.proven(d, pod) {
 			count.Available++
 		}
 	}
 	create, remove := Rollout(d.Replicas, beyond, missing, updated, old)
-	lost := d.remove(remove, func(pod *Pod) bool { return pod.version != d.version })
-	d.remove(updated.All-d.Replicas, func(pod *Pod) bool { return pod.version == d.version })
+	lost := k.remove(d, remove, func(pod *Pod) bool { return pod.version != d.version })
+	k.remove(d, updated.All-d.Replicas, func(pod *Pod) bool { return pod.version == d.version })
 	for range create {
 		k.create(d)
 	}
@@ -461,50 +415,21 @@ func (k *Cluster) reconcile(p *sim.Proc, d *Deployment) {
 	}
 }
 
-// remove deletes n pods: first those that are not ready, then the newest. It returns how many of the
-// deleted pods were ready.
-func (d *Deployment) remove(n int, from func(pod *Pod) bool) (lost int) {
-	for _, ready := range []bool{false, true} {
+// remove deletes n pods: first those that are not available, then the newest. It returns how many of the
+// deleted pods were available.
+func (k *Cluster) remove(d *Deployment, n int, from func(pod *Pod) bool) (lost int) {
+	for _, available := range []bool{false, true} {
 		for i := len(d.pods) - 1; i >= 0 && n > 0; i-- {
-			if pod := d.pods[i]; from(pod) && pod.ready == ready {
+			if pod := d.pods[i]; from(pod) && k.proven(d, pod) == available {
 				d.pods = slices.Delete(d.pods, i, i+1)
-				if n--; ready {
+				d.retire(pod)
+				if n--; available {
 					lost++
 				}
 			}
 		}
 	}
 	return lost
-}
-
-// autoscale changes the number of replicas as the HorizontalPodAutoscaler does.
-func (k *Cluster) autoscale(p *sim.Proc, d *Deployment) {
-	const settled = 30 * time.Second // after a start, its usage says little
-	now := k.world.Now()
-	var samples []Sample
-	for _, pod := range d.pods {
-		busy := d.Busy(pod.Name)
-		s := Sample{Request: d.Request, Unready: !pod.ready || now-pod.since < settled}
-		s.Usage = int((busy - pod.busy) * 1000 / max(1, now-d.lastTick))
-		pod.busy = busy
-		samples = append(samples, s)
-	}
-	d.lastTick = now
-	wanted, err := Scale(d.Replicas, samples, d.Target)
-	if err != nil {
-		return
-	}
-	wanted = min(wanted, max(2*d.Replicas, d.Replicas+4)) // not more in 15 s
-	d.advice = slices.DeleteFunc(append(d.advice, advice{now, wanted}), func(a advice) bool { return now-a.at > k.Window })
-	if wanted < d.Replicas {
-		for _, a := range d.advice {
-			wanted = min(d.Replicas, max(wanted, a.replicas))
-		}
-	}
-	if wanted = min(max(wanted, d.Least), d.Most); wanted != d.Replicas {
-		k.tell(p, "scales "+d.Name+" from "+strconv.Itoa(d.Replicas)+" to "+strconv.Itoa(wanted)+" pods")
-		d.Replicas = wanted
-	}
 }
 
 // Nodes returns the names of the nodes that a cluster adds besides its pods.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -32,6 +33,7 @@ type Orders struct {
 // container is a pod on its machine.
 type container struct {
 	*Deployment
+	pod      *Pod
 	node     *sim.Node
 	ready    bool
 	probed   time.Duration
@@ -39,6 +41,12 @@ type container struct {
 	restarts int
 	waits    bool // for its restart
 	deleted  bool
+
+	boot       int  // the incarnation of the node that the kubelet has last seen
+	stopping   int  // the incarnation that it has begun to stop
+	hasStarted bool // the startup probe has passed, or there is none
+	hasWorkers bool
+	readiness  *worker // nil without such a probe
 }
 
 // kubelet is the program of a machine.
@@ -58,16 +66,19 @@ func (k *Cluster) kubelet(p *sim.Proc, m *machine) {
 		m.View = orders.View
 		for _, name := range orders.Pods {
 			if d, pod := k.find(name); own[name] == nil && d != nil {
-				c := &container{Deployment: d, started: p.Elapsed()}
+				c := &container{Deployment: d, pod: pod, started: p.Elapsed()}
 				own[name] = c
-				p.Go("start", func(p *sim.Proc) { k.start(p, m, c, pod) })
+				p.Go("start", func(p *sim.Proc) { k.start(p, m, c) })
 			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(own)) {
 			if !slices.Contains(orders.Pods, name) {
 				c := own[name]
 				if c.deleted = true; c.node != nil {
-					c.node.Terminate(30 * time.Second)
+					c.stop(p)
+				}
+				if c.pod.leaving {
+					c.pod.bury(c.node)
 				}
 				if c.Policy == "" || c.node == nil || !c.node.Up() { // else the name is not free yet
 					delete(own, name)
@@ -77,30 +88,63 @@ func (k *Cluster) kubelet(p *sim.Proc, m *machine) {
 	}
 }
 
-// running returns the containers that ran on while the kubelet was down. Pods without a stable name are found later.
+// running returns the containers that ran on while the kubelet was down. Pods without a stable name are found later,
+// unless they were deleted meanwhile.
 func (k *Cluster) running(m *machine) map[string]*container {
 	own := map[string]*container{}
 	for _, d := range k.deployments {
-		for _, pod := range d.members {
-			if n := k.world.Lookup(pod.Name); n != nil && n.Up() && pod.host == m.name {
-				own[pod.Name] = &container{Deployment: d, node: n, ready: pod.ready}
+		for _, pod := range slices.Concat(d.members, d.deleted) {
+			n := k.world.Lookup(pod.Name)
+			switch {
+			case n == nil || pod.host != m.name:
+			case n.Up():
+				own[pod.Name] = &container{Deployment: d, pod: pod, deleted: d.Policy == ""}
+				own[pod.Name].adopt(n)
+			case d.Policy == "":
+				pod.bury(n)
 			}
 		}
 	}
 	return own
 }
 
+// adopt takes over a container that the kubelet has not started itself.
+func (c *container) adopt(n *sim.Node) {
+	c.node, c.boot, c.ready = n, n.Incarnation(), c.pod.ready && n.Up()
+	c.hasStarted = c.ready || !c.Spec.Startup.Runs()
+}
+
+// stop runs the preStop hook and then sends SIGTERM, once for each start of the container.
+func (c *container) stop(p *sim.Proc) {
+	boot := c.node.Incarnation()
+	if c.stopping == boot {
+		return
+	}
+	c.stopping = boot
+	hook, grace := c.Spec.Termination.Times()
+	if hook == 0 {
+		c.node.Terminate(grace)
+		return
+	}
+	p.After(hook, func(*sim.Proc) {
+		if c.node.Incarnation() == boot {
+			c.node.Terminate(grace)
+		}
+	})
+}
+
 // start starts a pod, or finds that it runs already. One with a stable name gets the disk that it had before.
-func (k *Cluster) start(p *sim.Proc, m *machine, c *container, pod *Pod) {
+func (k *Cluster) start(p *sim.Proc, m *machine, c *container) {
+	pod := c.pod
 	n := k.world.Lookup(pod.Name)
 	if n != nil && c.Policy == "" {
-		c.node, c.ready = n, pod.ready && n.Up()
+		c.adopt(n)
 		return
 	}
 	if p.Sleep(c.Starts); c.deleted {
 		return
 	}
-	if n == nil {
+	if pod.revive(); n == nil {
 		c.node = k.add(c.Deployment, pod)
 		return
 	}
@@ -131,7 +175,10 @@ func (k *Cluster) care(p *sim.Proc, c *container) {
 	const first, longest, well = 10 * time.Second, 5 * time.Minute, 10 * time.Minute
 	switch {
 	case c.node == nil || c.waits || c.deleted:
+	case c.node.Disabled() && !c.node.Up():
+		c.ready, c.restarts = false, 0
 	case !c.node.Up():
+		k.noteEnd(p, c)
 		if p.Elapsed()-c.started > well {
 			c.restarts = 0
 		}
@@ -149,7 +196,22 @@ func (k *Cluster) care(p *sim.Proc, c *container) {
 				k.restart(c)
 			}
 		})
-	case c.probed == 0 || p.Elapsed()-c.probed >= k.Readiness:
+	default:
+		k.examine(p, c)
+	}
+}
+
+// examine finds out whether a running container is ready, unless a worker does that.
+func (k *Cluster) examine(p *sim.Proc, c *container) {
+	if c.notice(); !c.hasWorkers {
+		k.startWorkers(p, c)
+	}
+	switch kind := c.Spec.Readiness.Kind; {
+	case !c.hasStarted:
+		c.ready = false
+	case kind == podspec.NoProbe:
+		c.ready = true
+	case kind == podspec.OfCluster && (c.probed == 0 || p.Elapsed()-c.probed >= k.Readiness):
 		c.probed = p.Elapsed()
 		c.ready = c.Ready(p, c.node.Name())
 	}

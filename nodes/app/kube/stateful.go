@@ -26,7 +26,7 @@ func (k *Cluster) order(p *sim.Proc, d *Deployment) {
 		if !slices.Contains(d.pods, pod) {
 			k.createMember(d, i)
 		}
-		if ordered && !k.available(pod) {
+		if ordered && !k.proven(d, pod) {
 			return
 		}
 	}
@@ -51,7 +51,7 @@ func (k *Cluster) order(p *sim.Proc, d *Deployment) {
 			k.tell(p, "updates "+pod.Name)
 			k.delete(d, func(other *Pod) bool { return other == pod })
 		}
-		if !k.available(pod) {
+		if !k.proven(d, pod) {
 			return
 		}
 	}
@@ -75,7 +75,7 @@ func (k *Cluster) createMember(d *Deployment, i int) *Pod {
 	if i < d.Partition {
 		version = d.stable
 	}
-	*pod = Pod{Name: pod.Name, version: version, since: k.world.Now(), host: pod.host}
+	*pod = Pod{Name: pod.Name, version: version, since: k.world.Now(), host: pod.host, seal: pod.seal}
 	d.pods = append(d.pods, pod)
 	return pod
 }

@@ -1,9 +1,11 @@
 package kube
 
 import (
+	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // status is what monitoring learns about the container of a pod. No decision depends on it.
@@ -13,6 +15,7 @@ type status struct {
 
 	phase    inventory.Phase // as of the last report of its machine
 	restarts int
+	end      inventory.End
 }
 
 // report notes the state of a pod's container, when its machine reports.
@@ -29,6 +32,23 @@ func (k *Cluster) report(pod *Pod) {
 	default:
 		pod.phase = inventory.Ended
 	}
+}
+
+// noteEnd notes why a container has ended.
+func (k *Cluster) noteEnd(p *sim.Proc, c *container) {
+	if c.pod.end = inventory.Error; !c.ranOutOfMemory(c.node) {
+		return
+	}
+	if c.pod.end = inventory.OOMKilled; c.Spec.MemoryLimit > 0 {
+		k.tell(p, "finds "+c.pod.Name+" killed at its memory limit")
+	}
+}
+
+// ranOutOfMemory reports whether the kernel has ended the last program of a node.
+func (d *Deployment) ranOutOfMemory(n *sim.Node) bool {
+	requests, _ := d.Spec.Requests()
+	kills := n.Usage(sim.OutOfMemory)
+	return requests < 0 || kills.Count > 0 && kills.Last >= n.Usage(sim.Boot).Last
 }
 
 // progressDeadline is the default of a Deployment's progressDeadlineSeconds.
@@ -75,11 +95,13 @@ func (k *Cluster) Inventory() *inventory.Cluster {
 			Name: d.Name, Stateful: d.Policy != "", Replicas: d.Replicas, Wanted: d.next, Updated: d.version, Current: d.stable,
 			LeastAvailable: d.Replicas - missing, Stuck: d.progress.stuck, Request: d.Request, Least: d.Least, Most: d.Most,
 			Budgeted: d.Disruption != Amount{100, true}, Healthy: max(0, d.Replicas-d.Disruption.of(d.Replicas, true)),
+			Namespace: d.Spec.Namespace(), CPULimit: int(d.Spec.CPULimit), MemoryLimit: int64(d.Spec.MemoryLimit),
+			ScaledFrom: d.autoscaler.current, ScaledTo: d.autoscaler.desired,
 		})
-		for _, pod := range d.pods {
+		for _, pod := range slices.Concat(d.pods, k.terminating(d)) {
 			c.Pods = append(c.Pods, inventory.Pod{
 				Name: pod.Name, Workload: d.Name, Machine: pod.machine, Version: pod.version,
-				Phase: pod.phase, Ready: k.available(pod), Leaving: pod.leaving, Restarts: pod.restarts,
+				Phase: pod.phase, Ready: k.available(pod), Leaving: pod.leaving, Restarts: pod.restarts, LastEnd: pod.end,
 			})
 		}
 	}

@@ -11,6 +11,7 @@ var kubeNames = []string{
 	"kube_pod_info", "kube_pod_owner", "kube_pod_status_phase", "kube_pod_status_ready", "kube_pod_status_scheduled", "kube_pod_status_reason",
 	"kube_pod_container_status_ready", "kube_pod_container_status_running", "kube_pod_container_status_terminated",
 	"kube_pod_container_status_waiting", "kube_pod_container_status_waiting_reason", "kube_pod_container_resource_requests",
+	"kube_pod_container_resource_limits", "kube_pod_container_status_last_terminated_reason",
 
 	"kube_replicaset_owner", "kube_deployment_spec_replicas", "kube_deployment_spec_paused",
 	"kube_deployment_status_replicas", "kube_deployment_status_replicas_ready", "kube_deployment_status_replicas_available",
@@ -31,8 +32,14 @@ var kubeNames = []string{
 	"kube_node_info", "kube_node_status_condition", "kube_node_spec_unschedulable", "kube_node_spec_taint",
 }
 
-// containerNames are the metrics of cAdvisor. The model knows neither memory nor throttling.
-var containerNames = []string{"container_cpu_usage_seconds_total"}
+// The metrics of cAdvisor. It counts periods only for containers with a CPU limit.
+const (
+	cpuUsage         = "container_cpu_usage_seconds_total"
+	cpuPeriods       = "container_cpu_cfs_periods_total"
+	throttledPeriods = "container_cpu_cfs_throttled_periods_total"
+)
+
+var containerNames = []string{cpuUsage, cpuPeriods, throttledPeriods}
 
 // objects writes the series of one snapshot of Kubernetes, which lasts for some scrapes.
 type objects struct {
@@ -46,7 +53,7 @@ func (s *Scraper) readKubernetes(r *Result) {
 		return
 	}
 	e := r.exporter(s.every, append([]string{restarts}, kubeNames...), "key")
-	e.allow("reason", "ContainerCreating", "CrashLoopBackOff")
+	e.allow("reason", "ContainerCreating", "CrashLoopBackOff", string(inventory.Error), string(inventory.OOMKilled))
 	e.allow("effect", "NoSchedule", "NoExecute")
 	e.allow("owner_kind", "ReplicaSet", "StatefulSet", "Deployment")
 	e.allow("condition", "Available", "Progressing")
@@ -59,7 +66,7 @@ func (s *Scraper) readKubernetes(r *Result) {
 			o.of("node", m.Name).machine(m)
 		}
 		for _, w := range c.Workloads {
-			o.of("namespace", r.namespace()).workload(w, c.Pods)
+			o.of("namespace", r.namespace(w.Name)).workload(w, c.Pods)
 		}
 	}
 	s.readContainers(r)
@@ -124,6 +131,9 @@ func (o objects) workload(w inventory.Workload, pods []inventory.Pod) {
 		if !w.Stateful {
 			o.set("kube_replicaset_owner", 1, "replicaset", revision(w, p.Version), "owner_kind", "Deployment", "owner_name", w.Name)
 		}
+		if p.Leaving && !w.Stateful {
+			continue // a ReplicaSet does not count it
+		}
 		n.all++
 		n.ready += int(number(p.Ready))
 		n.updated += int(number(p.Version == w.Updated && !p.Leaving))
@@ -137,8 +147,8 @@ func (o objects) workload(w inventory.Workload, pods []inventory.Pod) {
 	if scaler := o.of("horizontalpodautoscaler", w.Name); w.Most > 0 {
 		scaler.count("kube_horizontalpodautoscaler_spec_min_replicas", w.Least)
 		scaler.count("kube_horizontalpodautoscaler_spec_max_replicas", w.Most)
-		scaler.count("kube_horizontalpodautoscaler_status_current_replicas", w.Replicas) // it reads the spec of its workload
-		scaler.count("kube_horizontalpodautoscaler_status_desired_replicas", w.Replicas)
+		scaler.count("kube_horizontalpodautoscaler_status_current_replicas", w.ScaledFrom)
+		scaler.count("kube_horizontalpodautoscaler_status_desired_replicas", w.ScaledTo)
 	}
 	if budget := o.of("poddisruptionbudget", w.Name); w.Budgeted {
 		budget.count("kube_poddisruptionbudget_status_current_healthy", n.ready)
@@ -191,6 +201,12 @@ func (o objects) pod(w inventory.Workload, p inventory.Pod) {
 	o.condition("kube_pod_status_scheduled", "condition", strconv.FormatBool(p.Machine != ""))
 	c := o.of("container", w.Name)
 	c.set("kube_pod_container_resource_requests", float64(w.Request)/1000, "node", p.Machine, "resource", "cpu", "unit", "core")
+	if w.CPULimit > 0 {
+		c.set("kube_pod_container_resource_limits", float64(w.CPULimit)/1000, "node", p.Machine, "resource", "cpu", "unit", "core")
+	}
+	if w.MemoryLimit > 0 {
+		c.set("kube_pod_container_resource_limits", float64(w.MemoryLimit), "node", p.Machine, "resource", "memory", "unit", "byte")
+	}
 	if p.Machine == "" {
 		return // no kubelet reports on its container
 	}
@@ -203,13 +219,16 @@ func (o objects) pod(w inventory.Workload, p inventory.Pod) {
 	c.set("kube_pod_container_status_terminated", number(p.Phase == inventory.Ended))
 	c.set("kube_pod_container_status_ready", number(p.Ready))
 	c.count(restarts, p.Restarts)
+	if p.LastEnd != "" {
+		c.set("kube_pod_container_status_last_terminated_reason", 1, "reason", string(p.LastEnd))
+	}
 }
 
 // readContainers adds the CPU time of running containers, which the kubelet of their machine serves.
 func (s *Scraper) readContainers(r *Result) {
 	e := r.exporter(s.every, containerNames)
 	for _, t := range s.order {
-		var cpu *Series
+		var cpu, periods, throttled *Series
 		machine, service := "", s.about.Resource(t.name).Service
 		for i, l := range t.looks {
 			if !t.pod || !l.listed || !l.hosted || !l.running {
@@ -217,12 +236,17 @@ func (s *Scraper) readContainers(r *Result) {
 			}
 			if l.machine != machine {
 				machine = l.machine
-				cpu = e.series(containerNames[0], true, []string{
+				labels := []string{
 					"job", "kubelet", "metrics_path", "/metrics/cadvisor", "instance", machine, "node", machine,
-					"namespace", r.namespace(), "pod", t.name, "container", service, "image", service, "cpu", "total",
-				})
+					"namespace", r.namespace(service), "pod", t.name, "container", service, "image", service,
+				}
+				if cpu = e.series(cpuUsage, true, labels, []string{"cpu", "total"}); r.workloads[service].CPULimit > 0 {
+					periods, throttled = e.series(cpuPeriods, true, labels), e.series(throttledPeriods, true, labels)
+				}
 			}
 			cpu.put(t.first+i, l.boot, l.cpu.Seconds())
+			periods.put(t.first+i, l.boot, float64(l.periods))
+			throttled.put(t.first+i, l.boot, float64(l.throttled))
 		}
 	}
 }

@@ -52,7 +52,7 @@ func (s *Scraper) readMesh(r *Result) {
 	e.allow("response_code", "0", "200", "429", "500", "503", "504")
 	e.allow("response_flags", "-", "DC", "UC", "UF", "UH", "UO", "UT")
 	for _, key := range s.calls.keys {
-		reporter, from, in := "source", r.namespace(), r.namespace()
+		reporter, from, in := "source", r.namespace(key.source), r.namespace(key.service)
 		if key.inbound {
 			reporter = "destination"
 		}
@@ -60,7 +60,7 @@ func (s *Scraper) readMesh(r *Result) {
 			from = "istio-system"
 		}
 		own := in
-		if key.proxy == gateway {
+		if !key.inbound {
 			own = from
 		}
 		to := meshBuckets.open(e, meshTime, meshTotal, []string{

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/orrery-sim/orrery/internal/inventory"
 )
 
 // Series is a time series. It has ended wherever a scrape has no point.
@@ -47,6 +49,8 @@ type Result struct {
 	index   map[string]*Series
 	wanted  func(name string) bool
 	extra   map[string]string
+
+	workloads map[string]inventory.Workload // at the first scrape, by name
 }
 
 // metric says which labels the series with one name can have.
@@ -67,6 +71,12 @@ type exporter struct {
 // Read returns the series whose names are wanted. All of them get the extra labels, such as a namespace or a cluster.
 func (s *Scraper) Read(wanted func(name string) bool, extra map[string]string) *Result {
 	r := &Result{metrics: map[string]*metric{}, index: map[string]*Series{}, wanted: wanted, extra: extra}
+	if s.clusters != nil {
+		r.workloads = map[string]inventory.Workload{}
+		for _, w := range s.clusters[0].Workloads {
+			r.workloads[w.Name] = w
+		}
+	}
 	s.readTargets(r)
 	s.readKubernetes(r)
 	s.readMesh(r)
@@ -172,8 +182,10 @@ func (e *exporter) series(name string, counter bool, pairs ...[]string) *Series 
 	return s
 }
 
-// namespace returns the namespace of all pods.
-func (r *Result) namespace() string { return cmp.Or(r.extra["namespace"], "default") }
+// namespace returns the namespace of a service's pods.
+func (r *Result) namespace(service string) string {
+	return cmp.Or(r.extra["namespace"], r.workloads[service].Namespace, "default")
+}
 
 func number(yes bool) float64 {
 	if yes {

@@ -59,6 +59,8 @@ type look struct {
 	cores   int
 	booted  time.Duration
 	cpu     time.Duration // since it booted
+
+	periods, throttled int // of its CPU limit
 }
 
 // snapshot is the state of Kubernetes from a scrape on.
@@ -127,9 +129,10 @@ func (s *Scraper) Look(n *sim.Node, state *record.State, cpu time.Duration) {
 	if t.looks == nil {
 		t.first = s.ticks
 	}
+	periods, throttled := n.Throttling()
 	t.looks = append(t.looks, look{
 		running: state.Up, answers: state.Up && !state.Paused, boot: max(state.Incarnation, 1), cores: state.Cores,
-		booted: t.booted, cpu: max(0, cpu-t.cpuBefore),
+		booted: t.booted, cpu: max(0, cpu-t.cpuBefore), periods: periods, throttled: throttled,
 	})
 }
 

@@ -74,7 +74,7 @@ func (s *Scraper) labels(r *Result, t *target, job string) []string {
 	list := []string{"job", job, "instance", t.name, "node", t.name}
 	switch {
 	case t.pod:
-		return append(list, "namespace", r.namespace(), "service", job, "pod", t.name, "container", job)
+		return append(list, "namespace", r.namespace(job), "service", job, "pod", t.name, "container", job)
 	case s.isKubelet(t):
 		return append(list, "namespace", "kube-system", "service", job, "metrics_path", "/metrics")
 	case s.isKubernetes(t):
