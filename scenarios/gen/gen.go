@@ -27,8 +27,8 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/scenarios/workload"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // Cluster describes the cluster for which faults are drawn, and their limits.

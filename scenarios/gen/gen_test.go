@@ -76,10 +76,10 @@ func TestVerbs(t *testing.T) {
 		}
 		return strings.Join(left, ", ")
 	}
-	if got := missing(gen.For(load(t, raft.System, "calm")).Verbs); got != "drop message, deliver message, hold message, cores, stall, stall line" {
+	if got := missing(gen.For(load(t, raft.System, "calm")).Verbs); got != "drop message, deliver message, hold message, disable, cores, stall, stall line" {
 		t.Errorf("to five servers cannot be done: %s", got)
 	}
-	if got := missing(gen.For(load(t, echo.System, "calm")).Verbs); got != "partition, bridge, majority-ring, drop message, deliver message, hold message, cores, stall, stall line, do" {
+	if got := missing(gen.For(load(t, echo.System, "calm")).Verbs); got != "partition, bridge, majority-ring, drop message, deliver message, hold message, disable, cores, stall, stall line, do" {
 		t.Errorf("to one server cannot be done: %s", got)
 	}
 }
