@@ -21,7 +21,7 @@ type Deployment struct {
 	Kinds []*Kind
 	Roles []Role
 	Front []string  // the kinds to which clients send their operations; nil means all
-	Date  time.Time // on the clocks of the programs when the run begins; zero keeps the default
+	Date  time.Time // on the clocks of the programs when the run begins
 
 	Installed []*Installed
 	Promises  []*Promise

@@ -115,6 +115,11 @@ settle: 0s
 	p.repeat(t)
 }
 
+func TestDefaultDateIsRecent(t *testing.T) {
+	p := play(t, "scenario: x\nprogram: ./testdata/store\nargs: [look, /none]\nrun: 100ms\nsettle: 0s\n", scenarios.Options{})
+	mustContain(t, p.of("n1"), "plain 2026-01-01")
+}
+
 func TestRolesFromLines(t *testing.T) {
 	p := play(t, `
 scenario: x

@@ -70,7 +70,7 @@
 //	hosts: ["{name}.db.svc"]                # further names of each server
 //	memory: 512MiB
 //	disk: 2GiB
-//	date: 2026-03-29                        # when the run begins
+//	date: 2026-03-29                        # when the run begins; 2026-01-01 by default
 //	roles: {leader: became leader}          # the server that printed this last, for "isolate leader"
 //
 // {each: {name}=http://{name:2380}} repeats a text for each server, with commas. {knob:LOG_LEVEL} is the value of a
