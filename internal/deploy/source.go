@@ -58,7 +58,7 @@ func buildVersion(pkg, version string, tags []string) (*wasm.Program, error) {
 		if err != nil {
 			return nil, err
 		}
-		return wasm.BuildFixed(folder, pkg+"@"+version, tags)
+		return wasm.Compile(folder, pkg+"@"+version, tags)
 	}))
 	return build.(func() (*wasm.Program, error))()
 }

@@ -2,7 +2,6 @@ package wasm
 
 import (
 	"bytes"
-	"embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,15 +12,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/internal/local"
 	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
 // oldestGo is the oldest release of Go whose standard library is known to work.
 const oldestGo = 26
-
-//go:embed std
-var std embed.FS
 
 // A patch changes a file of the standard library for the simulation. If old is "", a file of folder std
 // replaces or adds it. Otherwise the text must occur exactly once.
@@ -79,64 +76,92 @@ func Build(dir, pkg string, tags ...string) (*Program, error) {
 		}
 		return Load(wasm)
 	}
-	wasm, err := compile(dir, pkg, tags)
+	prog, err := Compile(dir, pkg, tags)
 	if err != nil {
 		return nil, err
 	}
-	return Load(wasm)
+	return prog, prog.Translate()
+}
+
+// Compile is [Build] for the folder of a main package, which messages call by a name. The caller must call [Program.Translate]
+// before the program runs.
+func Compile(dir, name string, tags []string) (*Program, error) {
+	b, file, err := newBuild(dir, name, tags)
+	if err != nil {
+		return nil, err
+	}
+	if s, isCurrent := readStored(file); isCurrent {
+		return programOf(identity.AddDigest(s.Digest), s.code, true), nil
+	}
+	wasm, err := b.compile(name)
+	if err != nil {
+		return nil, err
+	}
+	s := b.result
+	s.Digest = identity.AddProgram(wasm)
+	if s.code, err = prepare(wasm, ownBuild); err != nil {
+		return nil, err
+	}
+	return programOf(s.Digest, s.code, true), s.write(file)
 }
 
 // toolchain is the Go installation that a module uses.
-type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
+type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE, GOMOD, GOWORK string }
 
-func compile(dir, pkg string, tags []string) ([]byte, error) {
-	cache, err := cacheDir()
+// newBuild also returns the name under which the cache stores the program.
+func newBuild(dir, name string, tags []string) (b *linuxBuild, file string, err error) {
+	b = &linuxBuild{command: "go", target: ".", tags: tags}
+	if b.cache, err = cacheDir(); err != nil {
+		return nil, "", err
+	}
+	if b.dir, err = filepath.Abs(dir); err != nil {
+		return nil, "", err
+	}
+	if _, err := os.Stat(b.dir); err != nil {
+		return nil, "", fmt.Errorf("there is no folder %s", b.dir)
+	}
+	b.env = []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOTMPDIR=" + b.cache}
+	settings, err := run(b.dir, b.env, "go", "env", "-json",
+		"GOROOT", "GOVERSION", "GOMODCACHE", "GOMOD", "GOWORK", "GOEXPERIMENT", "GOWASM", "GOFIPS140", "GO111MODULE", "GOPATH")
 	if err != nil {
-		return nil, err
+		return nil, "", fmt.Errorf("the Go compiler is needed to build %s: %w\nhint: https://go.dev/dl has it", name, err)
 	}
-	if dir, err = filepath.Abs(dir); err != nil {
-		return nil, err
+	if err := json.Unmarshal(settings, &b.tool); err != nil {
+		return nil, "", fmt.Errorf("go env: %w", err)
 	}
-	if _, err := os.Stat(dir); err != nil {
-		return nil, fmt.Errorf("there is no folder %s", dir)
+	if err := b.tool.check(); err != nil {
+		return nil, "", err
 	}
-	out, err := run(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE")
-	if err != nil {
-		return nil, fmt.Errorf("the Go compiler is needed to build %s: %w\nhint: https://go.dev/dl has it", pkg, err)
-	}
-	var tool toolchain
-	if err := json.Unmarshal(out, &tool); err != nil {
-		return nil, fmt.Errorf("go env: %w", err)
-	}
-	if err := tool.check(); err != nil {
-		return nil, err
-	}
-	command, env := "go", []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOTMPDIR=" + cache}
-	if strings.HasPrefix(tool.GOROOT, tool.GOMODCACHE) {
+	if strings.HasPrefix(b.tool.GOROOT, b.tool.GOMODCACHE) {
 		// An overlay must not replace files in the module cache, where downloaded toolchains are.
-		link := filepath.Join(cache, tool.GOVERSION)
-		if err := os.Symlink(tool.GOROOT, link); err != nil && !errors.Is(err, os.ErrExist) {
-			return nil, err
+		link := filepath.Join(b.cache, b.tool.GOVERSION)
+		if err := os.Symlink(b.tool.GOROOT, link); err != nil && !errors.Is(err, os.ErrExist) {
+			return nil, "", err
 		}
-		tool.GOROOT, command = link, filepath.Join(link, "bin", "go")
-		env = append(env, "GOROOT="+link, "GOTOOLCHAIN=local")
+		b.tool.GOROOT, b.command = link, filepath.Join(link, "bin", "go")
+		b.env = append(b.env, "GOROOT="+link, "GOTOOLCHAIN=local")
 	}
-	to := filepath.Join(cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(dir), hash(dir+strings.Join(tags, ","))))
+	key := identity.Digest(append([]string{b.dir, recipeDigest(), string(settings)}, tags...)...)
+	return b, filepath.Join(b.cache, "prepared-"+key+".wasm"), nil
+}
+
+// compile returns the program as Go writes it.
+func (b *linuxBuild) compile(name string) ([]byte, error) {
+	to := filepath.Join(b.cache, fmt.Sprintf("%s-%016x.wasm", filepath.Base(b.dir), hash(b.dir+strings.Join(b.tags, ","))))
 	if _, err := os.Stat(to); err != nil {
-		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute, for a large server several\n", pkg)
+		fmt.Fprintf(os.Stderr, "building %s for the simulation: the first time takes up to a minute, for a large server several\n", name)
 	}
-	defer local.Meanwhile(os.Stderr, "building "+pkg)()
-	b := &linuxBuild{tool: tool, dir: dir, command: command, env: env, cache: cache, target: ".", tags: tags}
+	defer local.Meanwhile(os.Stderr, "building "+name)()
 	problems, err := b.build("-buildvcs=false", "-ldflags=-s -w", "-o", to)
 	if err != nil {
-		return nil, fmt.Errorf("cannot build %s: %w", pkg, err)
+		return nil, fmt.Errorf("cannot build %s: %w", name, err)
 	}
 	if problems != nil {
-		return nil, b.explain(pkg, problems.Error())
+		return nil, b.explain(name, problems.Error())
 	}
 	wasm, err := os.ReadFile(to)
 	if err == nil && !bytes.HasPrefix(wasm, []byte("\x00asm")) {
-		return nil, fmt.Errorf("%s is not a program: expected a folder with package main", pkg)
+		return nil, fmt.Errorf("%s is not a program: expected a folder with package main", name)
 	}
 	return wasm, err
 }
@@ -165,7 +190,7 @@ func (t toolchain) patched() (map[string][]byte, error) {
 		text, err := texts[path], error(nil)
 		switch {
 		case p.old == "":
-			text, err = std.ReadFile("std/" + filepath.Base(p.file) + ".txt")
+			text, err = recipe.ReadFile("std/" + filepath.Base(p.file) + ".txt")
 		case text == nil:
 			text, err = os.ReadFile(path)
 		}

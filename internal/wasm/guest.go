@@ -87,8 +87,8 @@ func newGuest(p *sim.Proc, o *Options) *guest {
 // countWork adds the work since the last system call and that of a new one.
 func (g *guest) countWork(cost time.Duration) {
 	left := int32(g.countdown.Get())
-	g.countdown.Set(countdownStart)
-	work := time.Duration(countdownStart-left)*workPerCount + cost
+	g.countdown.Set(uint64(countdownStart + min(left, 0))) // jumps count on until a loop notices the end
+	work := time.Duration(countdownStart-max(left, 0))*workPerCount + cost
 	g.unpaid += work
 	g.used += work
 	if g.work += work; g.work > mostWork {

@@ -33,53 +33,27 @@ var loaded sync.Map
 
 // Load translates a WebAssembly file for WASI preview 1 into machine code.
 func Load(wasm []byte) (*Program, error) {
-	digest := identity.AddProgram(wasm)
+	digest, from := identity.AddProgram(wasm), otherCompiler
 	if known, ok := loaded.Load(digest); ok {
-		return known.(*Program), nil
+		return known.(*Program), known.(*Program).Translate()
 	}
-	isGo := bytes.Contains(wasm, []byte(mark))
-	prepared, err := prepare(wasm, isGo)
+	if bytes.Contains(wasm, []byte(mark)) {
+		from = anyGo
+	}
+	prepared, err := prepare(wasm, from)
 	if err != nil {
 		return nil, err
 	}
-	prog := newProgram(digest, prepared, isGo)
-	if err := prog.Translate(); err != nil {
-		return nil, err
-	}
-	loaded.Store(digest, prog)
-	return prog, nil
+	prog := programOf(digest, prepared, from == anyGo)
+	return prog, prog.Translate()
 }
 
-// BuildFixed is [Build] for a folder whose source never changes, such as a version of a module. It compiles only once for
-// each build of Orrery and version of Go. The caller must call [Program.Translate] before the program runs.
-func BuildFixed(dir, name string, tags []string) (*Program, error) {
-	const digits = 16 // of the digest, with which the cached file begins
-	cache, err := cacheDir()
-	if err != nil {
-		return nil, err
-	}
-	compiler, _ := run(dir, nil, "go", "env", "GOVERSION", "GOEXPERIMENT", "GOWASM") // compile reports an error
-	orrery := local.Executable()
-	file := filepath.Join(cache, "fixed-"+identity.Digest(append([]string{dir, orrery, string(compiler)}, tags...)...)+".wasm")
-	if cached, err := os.ReadFile(file); err == nil && len(cached) > digits && orrery != "" {
-		return newProgram(identity.AddDigest(string(cached[:digits])), cached[digits:], true), nil
-	}
-	wasm, err := compile(dir, name, tags)
-	if err != nil {
-		return nil, err
-	}
-	digest := identity.AddProgram(wasm)
-	prepared, err := prepare(wasm, true)
-	if err != nil {
-		return nil, err
-	}
-	return newProgram(digest, prepared, true), write(file, append([]byte(digest), prepared...))
-}
-
-func newProgram(digest string, prepared []byte, isGo bool) *Program {
+// programOf returns the same program for the same digest, so that a process translates it once.
+func programOf(digest string, prepared []byte, isGo bool) *Program {
 	prog := &Program{Digest: digest, isGo: isGo, asserts: bytes.Contains(prepared, []byte(assertionsVariable))}
 	prog.translate = sync.OnceValue(func() error { return prog.toMachineCode(prepared) })
-	return prog
+	known, _ := loaded.LoadOrStore(digest, prog)
+	return known.(*Program)
 }
 
 // Translate makes the machine code, or finds it in the cache. That can take a minute, so it must not happen within a run.
@@ -102,6 +76,9 @@ func (prog *Program) toMachineCode(prepared []byte) (err error) {
 	prog.runtime = wazero.NewRuntimeWithConfig(ctx, config)
 	if prog.code, err = prog.runtime.CompileModule(ctx, prepared); err != nil {
 		return fmt.Errorf("WebAssembly: %w", err)
+	}
+	if len(prepared) > large {
+		useHugePages()
 	}
 	if prog.code.ExportedFunctions()["_start"] == nil || prog.code.ExportedMemories()["memory"] == nil {
 		return errors.New("this is a WebAssembly library: expected a program, which has a main function")

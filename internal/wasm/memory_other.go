@@ -7,3 +7,5 @@ package wasm
 func reserve(int) []byte { return nil }
 
 func release([]byte) bool { return false }
+
+func useHugePages() {}

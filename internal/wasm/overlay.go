@@ -49,6 +49,8 @@ type linuxBuild struct {
 	plain   map[string]bool   // packages that keep their files for wasip1
 	changed map[string]bool   // packages that do not
 	replace map[string]string // the overlay: for each path, the file with its content, or "" to hide it
+
+	result stored // has the inputs, as they were before the compiler ran
 }
 
 // listed is a package as go list prints it.
@@ -203,6 +205,10 @@ func (b *linuxBuild) overlay() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if b.result.Inputs, err = b.inputsOf(all); err != nil {
+		return "", err
+	}
+	b.result.InputsDigest = b.result.Inputs.digest()
 	moved := map[string]string{} // the new folders of modules, by their old ones
 	for _, p := range all {
 		if b.changed[p.ImportPath], err = b.differs(p); err != nil {
@@ -262,13 +268,8 @@ func (b *linuxBuild) moveModules(all []*listed, moved map[string]string) error {
 	if len(moved) == 0 {
 		return nil
 	}
-	out, err := run(b.dir, b.env, b.command, "env", "GOWORK", "GOMOD")
-	if err != nil {
-		return err
-	}
-	work, mod, _ := strings.Cut(string(out), "\n")
-	kind, file := "mod", strings.TrimSpace(mod)
-	if work = strings.TrimSpace(work); work != "" && work != "off" {
+	kind, file := "mod", b.tool.GOMOD
+	if work := b.tool.GOWORK; work != "" && work != "off" {
 		kind, file = "work", work
 	}
 	edit := []string{kind, "edit", "-print"}
@@ -285,7 +286,8 @@ func (b *linuxBuild) moveModules(all []*listed, moved map[string]string) error {
 		b.replace[filepath.Join(moved[m.Dir], "go.mod")] = m.GoMod
 		edit = append(edit, "-replace="+m.Path+"@"+m.Version+"=./"+folder)
 	}
-	if out, err = run(b.dir, b.env, b.command, append(edit, file)...); err != nil {
+	out, err := run(b.dir, b.env, b.command, append(edit, file)...)
+	if err != nil {
 		return err
 	}
 	return b.put(file, out)

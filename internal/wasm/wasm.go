@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"slices"
 )
 
 // This file changes the WebAssembly code of programs:
@@ -13,8 +14,10 @@ import (
 //     that calls others with a loop.
 //   - If Go's linker has written the program, data segments that are close to each other are joined. There are
 //     thousands, which slow down each start.
+//   - If [Build] has compiled the program, an [optimizer] rewrites its functions.
 
 const (
+	header         = "\x00asm\x01\x00\x00\x00"
 	countdownName  = "orrery_countdown"
 	countdownStart = 500_000
 	mark           = "Go cmd/compile" // in all programs that Go has compiled
@@ -29,6 +32,7 @@ var (
 const (
 	sectionCustom = 0
 	sectionImport = 2
+	sectionMemory = 5
 	sectionGlobal = 6
 	sectionExport = 7
 	sectionCode   = 10
@@ -37,23 +41,56 @@ const (
 
 // Instructions that the code below needs to know.
 const (
-	opLoop      = 0x03
-	opIf        = 0x04
-	opEnd       = 0x0b
-	opCall      = 0x10
-	opDrop      = 0x1a
-	opGetGlobal = 0x23
-	opSetGlobal = 0x24
-	opConst     = 0x41
-	opIsZero    = 0x45
-	opSubtract  = 0x6b
-	typeI32     = 0x7f
-	noType      = 0x40
+	opUnreachable  = 0x00
+	opBlock        = 0x02
+	opLoop         = 0x03
+	opIf           = 0x04
+	opElse         = 0x05
+	opEnd          = 0x0b
+	opBranch       = 0x0c
+	opBranchIf     = 0x0d
+	opTable        = 0x0e
+	opReturn       = 0x0f
+	opCall         = 0x10
+	opCallIndirect = 0x11
+	opDrop         = 0x1a
+	opSelect       = 0x1b
+	opGetLocal     = 0x20
+	opSetLocal     = 0x21
+	opTeeLocal     = 0x22
+	opGetGlobal    = 0x23
+	opSetGlobal    = 0x24
+	opLoad         = 0x28 // the first of all loads
+	opLoad64       = 0x29
+	opLoadByte     = 0x2d
+	opStore        = 0x36 // the first of all stores
+	opConst        = 0x41
+	opConst64      = 0x42
+	opIsZero       = 0x45
+	opLess         = 0x49 // without sign
+	opAtMost       = 0x4c // with sign
+	opAdd          = 0x6a
+	opSubtract     = 0x6b
+	opOr           = 0x72
+	opXor          = 0x73
+	opAdd64        = 0x7c
+	opWrap         = 0xa7 // from 64 to 32 bits
+	opExtend       = 0xad // back, without sign
+	typeI32        = 0x7f
+	noType         = 0x40
+)
+
+// source says what has compiled a program.
+type source int
+
+const (
+	otherCompiler source = iota
+	anyGo
+	ownBuild // a release of Go that [Build] accepts, with its flags
 )
 
 // prepare returns the changed program.
-func prepare(wasm []byte, isGo bool) ([]byte, error) {
-	const header = "\x00asm\x01\x00\x00\x00"
+func prepare(wasm []byte, from source) ([]byte, error) {
 	switch {
 	case bytes.HasPrefix(wasm, []byte("\x00asm\x0d")):
 		return nil, errComponent
@@ -63,7 +100,7 @@ func prepare(wasm []byte, isGo bool) ([]byte, error) {
 	in := decoder{b: wasm[len(header):]}
 	out := []byte(header)
 	var yield []byte
-	countdown := -1
+	countdown, memory := -1, 0
 	for len(in.b) > 0 {
 		id := in.byte()
 		if id > sectionGlobal && countdown < 0 { // the program has no global variables
@@ -77,6 +114,10 @@ func prepare(wasm []byte, isGo bool) ([]byte, error) {
 			continue
 		case sectionImport:
 			body, yield = s.b, s.findYield()
+		case sectionMemory:
+			body = s.b
+			s.take(2) // the number of memories, and whether the first has a limit
+			memory = s.uint() << 16
 		case sectionGlobal:
 			countdown = s.uint()
 			body = addGlobal(countdown, s.b)
@@ -89,9 +130,14 @@ func prepare(wasm []byte, isGo bool) ([]byte, error) {
 			if yield == nil {
 				return nil, errWasm
 			}
-			body = s.countLoops(yield, countdown)
+			var o *optimizer
+			c := newCounter(yield, countdown)
+			if from == ownBuild {
+				o = &optimizer{counter: c, tracer: tracer{memory: memory}}
+			}
+			body = s.functions(c, o)
 		case sectionData:
-			if body = s.b; isGo {
+			if body = s.b; from != otherCompiler {
 				body = s.joinSegments()
 			}
 		default:
@@ -137,37 +183,53 @@ func (d decoder) findYield() []byte {
 	return write
 }
 
-// countLoops adds the countdown to the start of every loop.
-func (d *decoder) countLoops(yield []byte, countdown int) []byte {
+// counter has the code for the countdown.
+type counter struct {
+	decrement []byte
+	count     []byte // also calls the host at the end of the countdown
+}
+
+func newCounter(yield []byte, countdown int) counter {
 	get := binary.AppendUvarint([]byte{opGetGlobal}, uint64(countdown))
 	set := binary.AppendUvarint([]byte{opSetGlobal}, uint64(countdown))
-	count := append(append(append([]byte(nil), get...), opConst, 1, opSubtract), set...)
-	count = append(append(count, get...), opIsZero, opIf, noType)
-	count = append(append(count, yield...), opEnd)
+	decrement := slices.Concat(get, []byte{opConst, 1, opSubtract}, set)
+	return counter{decrement, slices.Concat(decrement, get, []byte{opConst, 0, opAtMost, opIf, noType}, yield, []byte{opEnd})}
+}
 
+// functions adds the countdown to all functions. With an optimizer, it also rewrites those that have Go's form.
+func (d *decoder) functions(c counter, o *optimizer) []byte {
 	functions := d.uint()
-	out := binary.AppendUvarint(nil, uint64(functions))
+	out := binary.AppendUvarint(make([]byte, 0, len(d.b)+len(d.b)/8), uint64(functions))
 	var code []byte
 	for range functions {
-		f := decoder{b: d.take(d.uint())}
-		all, copied := f.b, 0
-		for range f.uint() { // local variables
-			f.uint()
-			f.byte()
+		f, isDone := decoder{b: d.take(d.uint())}, false
+		if code = code[:0]; o != nil {
+			code, isDone = o.optimize(code, f.b)
 		}
-		code = code[:0]
-		for len(f.b) > 0 {
-			if f.instruction() == opLoop {
-				at := len(all) - len(f.b)
-				code = append(append(code, all[copied:at]...), count...)
-				copied = at
-			}
+		if !isDone {
+			code = f.countLoops(code, c)
 		}
 		d.bad = d.bad || f.bad
-		code = append(code, all[copied:]...)
 		out = append(binary.AppendUvarint(out, uint64(len(code))), code...)
 	}
 	return out
+}
+
+// countLoops appends a function with the countdown at the start of every loop.
+func (d *decoder) countLoops(code []byte, c counter) []byte {
+	all, copied := d.b, 0
+	for range d.uint() { // local variables
+		d.uint()
+		d.byte()
+	}
+	for len(d.b) > 0 {
+		if d.instruction() == opLoop {
+			at := len(all) - len(d.b)
+			code = append(append(code, all[copied:at]...), c.count...)
+			copied = at
+		}
+	}
+	return append(code, all[copied:]...)
 }
 
 // joinSegments fills small gaps between data segments with zeros.
