@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"log"
 	"os"
@@ -64,6 +65,8 @@ func (s *store) do(ctx context.Context, op loop.Operation) (loop.Result, error) 
 		return s.put(ctx, prefix, string(op.Value))
 	case "add":
 		return s.put(ctx, prefix+string(op.Value), string(op.Value))
+	case "cas":
+		return s.swap(ctx, prefix, op.Value)
 	case "read":
 		return s.read(ctx, prefix)
 	}
@@ -76,6 +79,22 @@ func (s *store) put(ctx context.Context, key, value string) (loop.Result, error)
 		return loop.Result{}, err
 	}
 	return loop.Result{Server: s.names[r.Header.MemberId]}, nil
+}
+
+func (s *store) swap(ctx context.Context, key string, oldAndNew json.RawMessage) (loop.Result, error) {
+	var values [2]json.Number
+	if err := json.Unmarshal(oldAndNew, &values); err != nil {
+		return loop.Result{}, fmt.Errorf("%w: %w", loop.ErrNotDone, err)
+	}
+	isOld := etcd.Compare(etcd.Value(key), "=", values[0].String())
+	if values[0] == "" {
+		isOld = etcd.Compare(etcd.CreateRevision(key), "=", 0)
+	}
+	r, err := s.Txn(ctx).If(isOld).Then(etcd.OpPut(key, values[1].String())).Commit()
+	if err != nil {
+		return loop.Result{}, err
+	}
+	return loop.Result{Value: r.Succeeded, Server: s.names[r.Header.MemberId]}, nil
 }
 
 func (s *store) read(ctx context.Context, prefix string) (loop.Result, error) {
