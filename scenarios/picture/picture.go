@@ -94,7 +94,8 @@ type Lanes struct {
 	Request func(body any) (text, transaction string)
 	// Reply returns the words for the reply to a request, or "" to hide it. It must depend on its arguments alone.
 	Reply func(request, reply any) string
-	// State returns how far a server is with a transaction now, such as "prepared", or "" if it has nothing to say.
+	// State returns how far a running server is with a transaction, such as "prepared", or "" if it does not know it. Players
+	// keep the function, and call it after each event while the transaction lasts.
 	State func(node, transaction string) (string, Phase)
 }
 
