@@ -96,6 +96,7 @@ func describe(fields map[string]*yaml.Node) scenarios.Description {
 	d.Workload.Every, d.Workload.Timeout = time.Second, 5*time.Second
 	if a.kube != nil {
 		a.addKube(s)
+		s.Picture = shapes
 	}
 	load := 0.
 	for _, u := range a.users {

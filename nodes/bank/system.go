@@ -41,6 +41,7 @@ var System = &scenarios.System{
 		{Name: "promote", Help: "a standby, dr1 for bank b1, takes over for good", Run: promoteSite},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {

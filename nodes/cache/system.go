@@ -27,6 +27,7 @@ var System = &scenarios.System{
 		return []string{databaseName}
 	}}},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     func(c *scenarios.Cluster) { Place(c, nil) },
 	Connect:   func(c *scenarios.Cluster, p *sim.Proc) workload.Session { return of(c).Client(p) },

@@ -34,6 +34,7 @@ var System = &scenarios.System{
 	},
 	Mutants:   kit.Mutants[mutants](),
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {

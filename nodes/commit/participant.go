@@ -57,6 +57,7 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 			ended: map[ID]Phase{}, running: map[ID]bool{}, numbers: p.Rand("transactions"),
 		}
 		s.journal = kit.OpenJournal(p, "transactions", func(e entry) { s.replay(p, e) })
+		c.servers[name] = s
 		p.Show(func() []sim.Field { return kit.Fields("locks", len(s.locks), "in-doubt", s.inDoubt()) })
 		p.Go("recovery", s.recover)
 		p.Serve(func(p *sim.Proc, request sim.Message) (any, error) {

@@ -34,6 +34,7 @@ var System = &scenarios.System{
 	},
 	Mutants:   kit.Mutants[mutants](),
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -88,6 +89,8 @@ type cluster struct {
 	aborted   map[ID]bool      // seen from outside: some server has aborted it
 	decisions map[ID]decision  // the first one of each transaction, seen from outside
 	split     scenarios.Result // violated since a transaction ended in two ways
+
+	servers map[string]*server // as booted last, seen from outside
 }
 
 type decision struct {
@@ -99,6 +102,7 @@ func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
 
 func place(sc *scenarios.Cluster) {
 	c := &cluster{Cluster: sc, settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc), names: sc.Servers(), decisions: map[ID]decision{}, aborted: map[ID]bool{}, split: scenarios.Result{Verdict: checker.OK}}
+	c.servers = map[string]*server{}
 	sc.SetState(c)
 	for _, name := range c.names {
 		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})

@@ -64,6 +64,7 @@ func (c *cluster) boot(id int) func(p *sim.Proc) {
 			s.parts = append(s.parts, &part{Have: Have{Chunks: map[string]Chunk{}}})
 		}
 		s.journal = kit.OpenJournal(p, "objects", s.replay)
+		c.servers[c.disks[id]] = s
 		p.Show(s.fields)
 		p.Listen("beat").Handle(p, s.beat)
 		p.Serve(s.serve)

@@ -44,6 +44,7 @@ var System = &scenarios.System{
 		{Name: "drain-disk", Help: "moves the data of a disk to the others", Run: weigh(0)},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: texts,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return &session{Open(sc)} },
@@ -115,6 +116,8 @@ type cluster struct {
 	led    map[Interval]string // the disk that leads the group
 	sums   map[string]good     // by object and chunk
 	damage scenarios.Result    // violated since a good copy was lost
+
+	servers map[string]*server // as booted last, seen from outside
 }
 
 func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
@@ -126,6 +129,7 @@ func place(sc *scenarios.Cluster) {
 		disks: sc.Servers(), ids: map[string]int{}, monitor: sc.NodeName("monitor"), milestone: sc.Milestone, breach: sc.Breach,
 		led: map[Interval]string{}, sums: map[string]good{}, damage: scenarios.Result{Verdict: checker.OK},
 	}
+	c.servers = map[string]*server{}
 	sc.SetState(c)
 	disk := sim.DiskConfig{Sync: sim.Constant(c.Fsync)}
 	sc.World().Node(c.monitor, c.bootMonitor).SetDisk(disk)

@@ -42,6 +42,7 @@ var System = &scenarios.System{
 		{Name: "applications", Help: "the servers that clients write through", Find: func(c *scenarios.Cluster) []string { return c.Servers()[3:] }},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session { return NewClient(sc) },

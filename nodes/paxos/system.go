@@ -44,6 +44,7 @@ var System = &scenarios.System{
 		})},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,

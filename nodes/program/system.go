@@ -37,10 +37,11 @@ var System = func() *scenarios.System {
 // base is the part that all programs have in common.
 func base() *scenarios.System {
 	return &scenarios.System{
-		Name:  "program",
-		Doc:   scenarios.DocText(files),
-		Nodes: 1,
-		Knobs: []scenarios.Knob{{Name: stalls.Knob, Default: stalls.Default, Help: stalls.Help, Min: stalls.Off, Max: "10s"}},
+		Name:    "program",
+		Doc:     scenarios.DocText(files),
+		Nodes:   1,
+		Picture: shapes,
+		Knobs:   []scenarios.Knob{{Name: stalls.Knob, Default: stalls.Default, Help: stalls.Help, Min: stalls.Off, Max: "10s"}},
 		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault",
 			Liveness: true, Chance: "start of a program", Count: countStarts}},
 	}

@@ -25,6 +25,7 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 	return func(p *sim.Proc) {
 		b := &broker{cluster: c, Server: insync.Open[logged](p, c.replication), name: name, heard: map[string]time.Duration{}}
 		b.producers = make([]producers, c.Partitions)
+		c.brokers[name] = b
 		p.Show(func() []sim.Field {
 			events := 0
 			for _, r := range b.Copies {

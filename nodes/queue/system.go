@@ -54,6 +54,7 @@ var System = &scenarios.System{
 		{Name: "database", Help: "the node with the results", Find: func(*scenarios.Cluster) []string { return []string{databaseName} }},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     func(c *scenarios.Cluster) { Place(c, nil) },
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -133,6 +134,7 @@ type cluster struct {
 	replication *insync.Config[logged]
 	database    *database
 	handle      Handler
+	brokers     map[string]*broker // seen from outside
 	sessions    int
 	sent        map[Event]sequence // seen from outside
 }
@@ -166,6 +168,7 @@ func Place(sc *scenarios.Cluster, handle Handler) {
 		c.replication.Shards++
 	}
 	c.sent = map[Event]sequence{}
+	c.brokers = map[string]*broker{}
 	sc.SetState(c)
 	disk := sim.DiskConfig{Sync: sim.Constant(c.Fsync)}
 	for _, name := range c.names {

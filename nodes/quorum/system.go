@@ -43,6 +43,7 @@ var System = &scenarios.System{
 	},
 	Mutants:   kit.Mutants[mutants](),
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place: func(sc *scenarios.Cluster) {
 		c := assemble(sc, kit.Settings[settings](sc.Values))

@@ -40,6 +40,7 @@ var System = &scenarios.System{
 	),
 	Worlds:    worlds,
 	Commands:  commands,
+	Picture:   shapes,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,

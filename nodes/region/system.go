@@ -44,6 +44,7 @@ var System = &scenarios.System{
 		of(c).failback = p.Node().Name()
 	}}},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, p *sim.Proc) workload.Session {

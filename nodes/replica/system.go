@@ -36,6 +36,7 @@ var System = &scenarios.System{
 		}},
 	), scenarios.Role{Name: "monitors", Help: "the monitors that are up", Find: func(c *scenarios.Cluster) []string { return c.Up(of(c).monitors) }}),
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,

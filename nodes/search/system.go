@@ -37,6 +37,7 @@ var System = &scenarios.System{
 		{Name: "master", Help: "the server that decides which copies are in sync", Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "master") }},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return of(sc).connect() },

@@ -38,6 +38,7 @@ func (c *cluster) boot(id uint64) func(p *sim.Proc) {
 			}
 			s.logs.Begin(p, "", first, kit.Encode(keyRange{}))
 		}
+		c.servers[s.name] = s
 		p.Show(s.fields)
 		p.Handle(s.receive)
 		for {

@@ -35,6 +35,7 @@ var System = &scenarios.System{
 		Find: func(c *scenarios.Cluster) []string { return c.ByField("role", "leaseholder") },
 	}},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, p *sim.Proc) workload.Session { return of(sc).connect() },
@@ -92,6 +93,8 @@ type cluster struct {
 	ids     []string // the names of the servers, from 1
 	counts  counts
 	clients int
+
+	servers map[string]*server // as booted last, seen from outside
 }
 
 func of(sc *scenarios.Cluster) *cluster { return sc.State().(*cluster) }
@@ -112,6 +115,7 @@ func place(sc *scenarios.Cluster) {
 		Cluster: sc, settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc),
 		rules: newRules(), ids: append([]string{""}, sc.Servers()...),
 	}
+	c.servers = map[string]*server{}
 	sc.SetState(c)
 	for i, name := range sc.Servers() {
 		sc.World().Node(name, c.boot(uint64(i+1))).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})

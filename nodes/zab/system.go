@@ -40,6 +40,7 @@ var System = &scenarios.System{
 		scenarios.Role{Name: "followers", Help: "all other servers that are up"},
 	),
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Forgets:   true,
 	Place:     place,
