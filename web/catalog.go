@@ -22,6 +22,7 @@ type System struct {
 	Knobs     []Knob     `json:"knobs"`
 	Mutants   []Mutant   `json:"mutants"`
 	Scenarios []Scenario `json:"scenarios"`
+	Thumbnail *thumbnail `json:"thumbnail,omitempty"` // for the page alone
 }
 
 // Knob is a setting that people can change.

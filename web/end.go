@@ -26,6 +26,8 @@ type End struct {
 	Answers []int             `json:"answers"` // that clients got in each interval
 	Stale   []int64           `json:"stale"`   // when stale reads returned
 
+	Pictures *pictures `json:"pictures,omitempty"` // for the page alone
+
 	Lesson []scenarios.Shown `json:"lesson,omitempty"` // what the run says about each step of its scenario's lesson
 }
 

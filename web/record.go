@@ -90,7 +90,9 @@ func Record(s *scenarios.Scenario, o scenarios.Options, send func(Part)) (*End, 
 		r.Finish()
 		r.frame(r.Events())
 	}
-	return r.end(run.Judge(out)), nil
+	end := r.end(run.Judge(out))
+	end.Pictures = r.pictures(s, o, end)
+	return end, nil
 }
 
 func (r *recorder) begin(run *scenarios.Run) {

@@ -52,6 +52,7 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 		return err
 	}
 	catalog := describe(record.Version(), withFormer(systems, list))
+	catalog.addThumbnails(list)
 	catalog.Build = fmt.Sprintf("%x", sha256.Sum256(engine))[:8]
 	if catalog.Recorded, err = writeRuns(dir, systems); err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui/draw"
+	"github.com/orrery-sim/orrery/tui/internal/pictures"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"
 	"github.com/orrery-sim/orrery/tui/tape"
@@ -23,6 +24,7 @@ import (
 // Screen implements [screen.Screen].
 type Screen struct {
 	player  screen.Player
+	viewer  *pictures.Viewer
 	playing bool
 	told    map[*tape.Tape]*told // by the run that it is about
 
@@ -41,7 +43,11 @@ func (p place) has(x, y int) bool {
 }
 
 // New returns the screen.
-func New(p screen.Player) *Screen { return &Screen{player: p, told: map[*tape.Tape]*told{}} }
+func New(p screen.Player) *Screen {
+	s := &Screen{player: p, told: map[*tape.Tape]*told{}}
+	s.viewer = pictures.New(p, s.story)
+	return s
+}
 
 // Name implements [screen.Screen].
 func (s *Screen) Name() string { return "story" }
@@ -52,12 +58,12 @@ func (s *Screen) Commands() []screen.Command {
 	if s.playing {
 		play = "pause"
 	}
-	return []screen.Command{
+	return append([]screen.Command{
 		{Key: "space", Name: play, Help: "play to the next sentence, slowly where something happens", Do: s.toggle},
 		{Key: "down", Name: "next", Help: "go to the next sentence; ↑ goes to the previous one", Do: func() { s.move(1) }},
 		{Key: "right", Name: "step", Help: "go to the next event; ← goes to the previous one", Do: func() { s.step(1) }, Minor: true},
 		{Key: "enter", Name: "details", Help: "show the events around this moment", Do: func() { s.player.Switch("debug") }, Minor: true},
-	}
+	}, s.viewer.Commands(s.run())...)
 }
 
 // toggle plays or pauses. At the end of the run, it plays from the beginning.
@@ -99,6 +105,8 @@ func (s *Screen) Click(x, y int) {
 		s.player.GoAt(time.Duration(float64(x) / float64(max(s.bar.width-1, 1)) * float64(s.run().Tape().Progress().End)))
 	case s.text.has(x, y) && row < len(s.rows) && s.rows[row] >= 0:
 		s.goTo(s.tell(s.run()).Sentences[s.rows[row]])
+	case s.text.x > 1: // else two runs share the screen
+		s.viewer.Click(s.run(), x, y)
 	}
 }
 
@@ -152,6 +160,7 @@ func (s *Screen) Frame(passed time.Duration) (again bool) {
 	if s.playing {
 		s.play(passed)
 	}
+	s.viewer.Prepare()
 	return s.playing
 }
 
@@ -206,6 +215,21 @@ func (s *Screen) tell(run *play.Session) *told {
 	return about
 }
 
+// story returns the story of a run, or nil if it is not there yet.
+func (s *Screen) story(run *play.Session) *scenarios.Story {
+	if about := s.tell(run); len(about.Sentences) > 0 {
+		return &about.Story
+	}
+	return nil
+}
+
+// drawRun draws the chosen picture of a run.
+func (s *Screen) drawRun(c *draw.Canvas, run *play.Session, named []string) {
+	if !s.viewer.Draw(c, run, named) {
+		drawNodes(c, run, named)
+	}
+}
+
 // ask starts to find out what happened in the runs on display, and forgets other runs.
 func (s *Screen) ask() {
 	runs, _ := s.player.Runs()
@@ -233,7 +257,10 @@ func (s *Screen) ask() {
 			if text := strings.Join(result, "\n"); text != "" {
 				found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
 			}
-			return func() { about.Story = *found }
+			return func() {
+				about.Story = *found
+				s.viewer.Prepare()
+			}
 		})
 	}
 	maps.DeleteFunc(s.told, func(t *tape.Tape, _ *told) bool {
@@ -248,7 +275,7 @@ func (s *Screen) Draw(c *draw.Canvas) {
 	w, h := c.Width(), c.Height()-bar
 	if len(runs) == 1 {
 		left := w * 52 / 100
-		drawNodes(c.Part(0, 0, left, h), runs[0], s.nodes())
+		s.drawRun(c.Part(0, 0, left, h), runs[0], s.nodes())
 		s.text = place{left + 1, 0, w - left - 2, h}
 	} else {
 		below := max(h/3, 6)
@@ -258,7 +285,7 @@ func (s *Screen) Draw(c *draw.Canvas) {
 			if i == active {
 				ink = draw.Selected
 			}
-			drawNodes(part.Part(0, 1, w/2, h-below-1), run, nil)
+			s.drawRun(part.Part(0, 1, w/2, h-below-1), run, nil)
 			verdict, look := screen.Verdict(run.Tape().Progress())
 			x := part.Text(1, 0, " "+string(rune('A'+i))+" ", ink) + 1
 			x = part.Fit(x, 0, w/2-x-1, verdict, look) + 2
