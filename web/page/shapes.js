@@ -52,8 +52,8 @@ export class Shapes {
   #buttons = h('div', { class: 'shape-views' });
   #chosen = '';
   #time = 0;
-  #box;
-  #onNode;
+  /** @type {HTMLElement} */ #box;
+  /** @type {(node: number, element: SVGGElement) => void} */ #onNode;
 
   /**
    * @param {HTMLElement} box
