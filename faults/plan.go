@@ -122,7 +122,7 @@ func (p *Plan) schedule(f Fault) {
 	p.watchSpelling(f)
 	line := f.String()
 	if !hasSupervisor(p.world) {
-		f.Step = disableAsKill(f.Step)
+		f.Step = withoutKubernetes(f.Step)
 	}
 	key := (Fault{When: When{At: f.At, After: f.After}, Step: f.Step}).String()
 	p.equal[key]++

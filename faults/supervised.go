@@ -2,6 +2,7 @@ package faults
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -16,19 +17,28 @@ func disable(a *actionRun) (func(), error) {
 
 func hasSupervisor(w *sim.World) bool { return slices.ContainsFunc(w.Nodes(), (*sim.Node).Supervised) }
 
-// disableAsKill replaces disable by kill. Without a supervisor, the two do the same, and so they give the same run.
-func disableAsKill(s Step) Step {
+// withoutKubernetes replaces disable by kill, and a selection of all pods by all. Without a supervisor they do the same, and
+// so they give the same run.
+func withoutKubernetes(s Step) Step {
 	switch s := s.(type) {
 	case Action:
 		if s.Name == "disable" {
 			s.Name = "kill"
 		}
+		s.Target.Groups = slices.Clone(s.Target.Groups)
+		for i := range s.Target.Groups {
+			terms := slices.Clone(s.Target.Groups[i])
+			for j := range terms {
+				terms[j].Name = strings.ReplaceAll(terms[j].Name, all+"&component!=kubernetes", all)
+			}
+			s.Target.Groups[i] = terms
+		}
 		return s
 	case Timed:
-		s.Step = disableAsKill(s.Step)
+		s.Step = withoutKubernetes(s.Step)
 		return s
 	}
-	return convertParts(s, disableAsKill)
+	return convertParts(s, withoutKubernetes)
 }
 
 // isDeleted reports whether a supervisor has given up a node. Labels and wildcards do not select it any more.

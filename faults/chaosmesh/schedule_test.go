@@ -14,7 +14,8 @@ func timesOf(spec string) string {
 	if err != nil {
 		return err.Error()
 	}
-	short := strings.NewReplacer("\n", "; ", ": kill all", "", ": disable all", "", "for 1s ", "")
+	const allPods = "all&component!=kubernetes"
+	short := strings.NewReplacer("\n", "; ", ": kill "+allPods, "", ": disable "+allPods, "", "for 1s ", "")
 	return short.Replace(strings.TrimSpace(d.Faults.String()))
 }
 

@@ -254,12 +254,12 @@ func (s *sets) expression(n *yaml.Node) {
 }
 
 // name joins the sets for a fault. A set without the value of a label selects only servers: clients
-// are not pods.
+// are not pods, and neither are kubelets and the control plane.
 func (s *sets) name() string {
 	var parts []string
 	for _, set := range s.union {
 		if !slices.ContainsFunc(set, func(label string) bool { return !strings.Contains(label, "!=") && !strings.HasSuffix(label, "=*") }) {
-			set = append([]string{"all"}, set...)
+			set = append([]string{"all", "component!=kubernetes"}, set...)
 		}
 		parts = append(parts, strings.Join(set, "&"))
 	}

@@ -141,10 +141,12 @@ func Place(w *sim.World, c Config, m Mutants, deployments []*Deployment, tell fu
 		k.trackProgress(d)
 	}
 	k.View = k.endpoints()
-	w.Node(ControlPlane, k.control)
+	w.Node(ControlPlane, k.control).SetLabel("component", "kubernetes")
 	for _, m := range k.machines {
 		m.View = k.View
-		labelMachine(w.Node(m.name, func(p *sim.Proc) { k.kubelet(p, m) }), m.name)
+		n := w.Node(m.name, func(p *sim.Proc) { k.kubelet(p, m) })
+		n.SetLabel("component", "kubernetes")
+		labelMachine(n, m.name)
 	}
 	return k
 }

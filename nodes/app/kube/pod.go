@@ -59,13 +59,13 @@ func (d *Deployment) label(n *sim.Node, pod *Pod) {
 		n.SetLabel(l.Name, l.Value)
 	}
 	n.SetLabel(podspec.LabelRevision, strconv.Itoa(pod.version+1))
+	n.SetLabel(podspec.LabelHostname, pod.machine)
 	labelMachine(n, pod.machine)
 }
 
 // labelMachine notes that a node is on the machine of a kubelet.
 func labelMachine(n *sim.Node, kubelet string) {
 	n.SetLabel(podspec.LabelMachine, "machine-"+strings.TrimPrefix(kubelet, "kubelet-"))
-	n.SetLabel(podspec.LabelHostname, kubelet)
 }
 
 // remover is a [Program] that wants to know which pods are deleted for good.
