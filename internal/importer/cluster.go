@@ -1,14 +1,13 @@
 package importer
 
 import (
-	"cmp"
+	"bytes"
 	"fmt"
 	"maps"
-	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 
@@ -16,221 +15,89 @@ import (
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
-// object is what matters here of any object of Kubernetes.
+// object is what all objects of Kubernetes have.
 type object struct {
 	APIVersion string `yaml:"apiVersion"`
 	Kind       string
-	Metadata   struct {
-		Name        string
-		Namespace   string
-		Labels      map[string]string
-		Annotations map[string]string
-	}
-	Spec struct {
-		Replicas *int
-		Selector yaml.Node
-		Type     string
-		Template struct {
-			Metadata struct{ Labels map[string]string }
-			Spec     struct {
-				Containers []container
-				Account    string `yaml:"serviceAccountName"`
-			}
-		}
-		Strategy struct {
-			Type          string
-			RollingUpdate struct {
-				Surge       string `yaml:"maxSurge"`
-				Unavailable string `yaml:"maxUnavailable"`
-			} `yaml:"rollingUpdate"`
-		}
-
-		Policy string `yaml:"podManagementPolicy"` // of a StatefulSet
-		Update struct {
-			Type          string
-			RollingUpdate struct{ Partition int } `yaml:"rollingUpdate"`
-		} `yaml:"updateStrategy"`
-
-		Target struct{ Name string } `yaml:"scaleTargetRef"`
-		Least  *int                  `yaml:"minReplicas"`
-		Most   int                   `yaml:"maxReplicas"`
-		CPU    int                   `yaml:"targetCPUUtilizationPercentage"`
-		Metric []struct {
-			Resource struct {
-				Name   string
-				Target struct {
-					Average int `yaml:"averageUtilization"`
-				}
-			}
-		} `yaml:"metrics"`
-
-		MinAvailable   string `yaml:"minAvailable"` // of a disruption budget
-		MaxUnavailable string `yaml:"maxUnavailable"`
-
-		Backend backend `yaml:"defaultBackend"`
-		Rules   []struct {
-			Host string
-			HTTP struct {
-				Paths []struct {
-					Path    string
-					Backend backend
-				}
-			} `yaml:"http"`
-		}
-	}
+	Metadata   metadata
 }
 
-type backend struct {
-	Service struct{ Name string }
-	Old     string `yaml:"serviceName"`
+type metadata struct {
+	Name, Namespace     string
+	Labels, Annotations map[string]string
 }
 
-type container struct {
-	Image         string
-	Command, Args []string
-	Env           []containerVariable
-	EnvFrom       []struct {
-		Prefix    string
-		ConfigMap struct{ Name string } `yaml:"configMapRef"`
-	} `yaml:"envFrom"`
-	Resources struct {
-		Requests, Limits struct{ CPU string }
-	}
-}
-
-type containerVariable struct {
-	Name, Value string
-	From        struct {
-		ConfigMap struct{ Name, Key string } `yaml:"configMapKeyRef"`
-	} `yaml:"valueFrom"`
-}
+// ownGroups are the API groups of the kinds that are read here. Knative, for one, has a Service of its own.
+var ownGroups = []string{"", "apps", "extensions", "batch", "autoscaling", "policy", "networking.k8s.io"}
 
 // object reads an object of Kubernetes.
 func (d *draft) object(o *object, n *yaml.Node) error {
 	o.Metadata.Name = printable(o.Metadata.Name)
-	name := serviceName(o.Metadata.Name)
+	group := o.APIVersion[:max(0, strings.Index(o.APIVersion, "/"))]
+	if !slices.Contains(ownGroups, group) {
+		return d.extension(o, n, group)
+	}
 	switch o.Kind {
 	case "Deployment", "StatefulSet", "ReplicaSet", "ReplicationController", "DaemonSet", "Pod":
-		d.workload(d.claim(name, o.Metadata.Namespace), o, n)
+		return d.workload(o, n)
+	case "Job", "CronJob":
+		d.leave(n.Line, "the %s %s: it ends, and its calls are no part of the load", o.Kind, o.Metadata.Name)
 	case "ConfigMap":
 		return d.readConfigMap(o, n)
 	case "Service":
-		name = d.claim(name, o.Metadata.Namespace)
-		d.later = slices.Insert(d.later, 0, func() { d.service(o, name) }) // others use its name
+		return d.service(o, n)
 	case "Ingress":
-		d.later = append(d.later, func() { d.ingress(o) })
+		return d.ingress(o, n)
 	case "PodDisruptionBudget":
-		d.later = append(d.later, func() { d.budget(o, n) })
+		return d.budget(o, n)
 	case "HorizontalPodAutoscaler":
-		d.later = append(d.later, func() { d.autoscaler(o, n) })
+		return d.autoscaler(o, n)
 	default:
-		isKnown, err := d.istio(o, n)
-		if err != nil {
-			return err
-		}
-		if isKnown && d.inNamespace(name, o.Metadata.Namespace) != name && d.owners[name] != "" {
-			d.leave(n.Line, "the namespace of %s %s: it applies to the first service with its name", o.Kind, o.Metadata.Name)
-		}
-		if !isKnown && !strings.HasPrefix(o.APIVersion, "chaos-mesh.org/") {
-			d.omit(n.Line, o.Kind)
-		}
+		d.omit(n.Line, o.Kind)
 	}
 	return nil
 }
 
-// ingress reads who gets the requests from outside. One for a canary release gets a part of those for the same path.
-func (d *draft) ingress(o *object) {
-	weight, _ := strconv.Atoi(o.Metadata.Annotations["nginx.ingress.kubernetes.io/canary-weight"])
-	enter := func(path string, b backend) {
-		w := d.way(d.inNamespace(serviceName(cmp.Or(b.Service.Name, b.Old)), o.Metadata.Namespace))
-		if w == nil {
-			return
-		}
-		part, main := float64(weight)/100, d.paths[path]
-		if part > 0 && main != nil {
-			d.enter(main, 1-part, "")
-		} else {
-			d.paths[path], part = w, 1
-		}
-		d.enter(w, part, ", through the ingress "+o.Metadata.Name)
+// extension reads an object that Kubernetes itself does not define, or that does not concern pods.
+func (d *draft) extension(o *object, n *yaml.Node, group string) error {
+	isKnown, err := d.istio(o, n)
+	name := serviceName(o.Metadata.Name)
+	switch {
+	case err != nil:
+		return err
+	case isKnown && d.inNamespace(name, o.Metadata.Namespace) != name && d.owners[name] != "":
+		d.leave(n.Line, "the namespace of %s %s: it applies to the first service with its name", o.Kind, o.Metadata.Name)
+	case isKnown:
+	case group == "chaos-mesh.org":
+		d.omit(n.Line, "an experiment of Chaos Mesh: pass its file with --faults")
+	default:
+		d.omit(n.Line, o.Kind+" of "+group)
 	}
-	for _, rule := range o.Spec.Rules {
-		for _, path := range rule.HTTP.Paths {
-			enter(rule.Host+path.Path, path.Backend)
-		}
-	}
-	enter("", o.Spec.Backend)
+	return nil
 }
 
-// enter notes that users get to the units on a way, or a part of them does.
-func (d *draft) enter(w *way, part float64, why string) {
-	for _, s := range w.to {
-		s.unit.part = float64(s.part * part)
-		d.entries[s.unit.name] = cmp.Or(why, d.entries[s.unit.name])
+// readSpec decodes the spec of an object. It reports the fields that the reader lacks, and the annotations that it does
+// not name.
+func readSpec[Spec any](d *draft, o *object, n *yaml.Node, annotations ...string) (*Spec, error) {
+	var whole struct {
+		APIVersion             noEffect `yaml:"apiVersion"`
+		Kind, Metadata, Status noEffect
+		Spec                   Spec
 	}
+	d.omitAnnotations(yamlfile.Field(n, "metadata"), annotations...)
+	return &whole.Spec, d.decode(n, &whole, o.Kind)
 }
 
-// workload reads an object that runs containers.
-func (d *draft) workload(name string, o *object, n *yaml.Node) {
-	d.kubernetes = true
-	if telemetry.MatchString(name) {
-		d.leave(n.Line, "%s: telemetry", name)
-		return
-	}
-	pod := yamlfile.Field(yamlfile.Field(yamlfile.Field(n, "spec"), "template"), "spec")
-	d.omitKeys(pod, "initContainers", "affinity", "nodeSelector", "tolerations", "topologySpreadConstraints", "priorityClassName", "terminationGracePeriodSeconds")
-	if list := yamlfile.Field(pod, "containers"); list != nil && len(list.Content) > 0 {
-		d.omitKeys(list.Content[0], "livenessProbe", "startupProbe", "lifecycle")
-		for _, c := range list.Content[1:] {
-			d.omit(c.Line, "a second container in a pod")
-		}
-	}
-	if slices.ContainsFunc(d.units, func(u *unit) bool { return u.name == name }) {
-		d.leave(n.Line, "%s is defined again, and these settings replace the earlier ones", name)
-	}
-	u := d.add(&unit{name: name, namespace: o.Metadata.Namespace})
-	u.labels, u.account = o.Spec.Template.Metadata.Labels, o.Spec.Template.Spec.Account
-	defer d.writeLabels(u, n.Line) // last
-	image := ""
-	if c := o.Spec.Template.Spec.Containers; len(c) > 0 {
-		image = c[0].Image
-		d.environments = append(d.environments, func() { d.environmentOf(u, &c[0]) })
-	}
-	replicas := 1
-	if o.Kind == "DaemonSet" {
-		replicas = machines
-	}
-	if o.Spec.Replicas != nil {
-		replicas = *o.Spec.Replicas
-	}
-	if u.store(image, replicas) {
-		return
-	}
-	u.set("replicas", strconv.Itoa(max(1, replicas)), "")
-	if c := o.Spec.Template.Spec.Containers; len(c) > 0 {
-		if request := milli(c[0].Resources.Requests.CPU); request > 0 {
-			u.set("request", strconv.Itoa(request), "")
-		}
-		if cores := (milli(c[0].Resources.Limits.CPU) + 999) / 1000; cores > 1 {
-			u.set("cores", strconv.Itoa(cores), "")
-		}
-	}
-	if s := &o.Spec; o.Kind == "StatefulSet" {
-		u.set("stateful", map[bool]string{false: "ordered", true: "parallel"}[s.Policy == "Parallel"], o.Kind)
-		if s.Update.RollingUpdate.Partition > 0 {
-			u.set("partition", strconv.Itoa(s.Update.RollingUpdate.Partition), "")
-		}
-		if s.Update.Type == "OnDelete" {
-			d.leave(n.Line, "%s: updateStrategy OnDelete", name)
-		}
-	}
-	if s := o.Spec.Strategy; s.Type == "Recreate" {
-		u.set("unavailable", "100%", "strategy Recreate")
-	} else {
-		for _, limit := range []setting{{"surge", s.RollingUpdate.Surge, ""}, {"unavailable", s.RollingUpdate.Unavailable, ""}} {
-			if limit.value != "" {
-				u.settings = append(u.settings, limit)
-			}
+// bookkeeping matches the annotations that only describe an object, or make tools watch it.
+var bookkeeping = regexp.MustCompile(`^(prometheus\.io|checksum|kubectl\.kubernetes\.io|deployment\.kubernetes\.io|meta\.helm\.sh)/` +
+	`|^kompose\.|^kubernetes\.io/(change-cause|description)$`)
+
+// omitAnnotations reports annotations by their names. Many are settings of a controller, such as a timeout or a sidecar.
+func (d *draft) omitAnnotations(metadata *yaml.Node, used ...string) {
+	all := yamlfile.Field(metadata, "annotations")
+	for i := 0; all != nil && i < len(all.Content); i += 2 {
+		if key := all.Content[i]; !bookkeeping.MatchString(key.Value) && !slices.Contains(used, key.Value) {
+			d.omit(key.Line, "the annotation "+key.Value)
 		}
 	}
 }
@@ -255,109 +122,44 @@ func (d *draft) writeLabels(u *unit, line int) {
 	}
 }
 
-// milli returns a quantity of CPU time, such as 200m or 0.5, in thousandths of a core.
-func milli(text string) int {
-	digits, isMilli := strings.CutSuffix(text, "m")
-	x, err := strconv.ParseFloat(digits, 64)
-	if err != nil || x < 0 || x > 1e6 {
-		return 0
-	}
-	if !isMilli {
-		x = float64(x * 1000)
-	}
-	return int(math.Ceil(x))
-}
-
-var databases = regexp.MustCompile(`redis|valkey|memcached|postgres|mysql|mariadb|mongo|cassandra|cockroach`)
-
-// store makes a unit a database if its image is one.
-func (u *unit) store(image string, replicas int) bool {
-	if !databases.MatchString(image) {
-		return false
-	}
-	u.is = "database"
-	if u.set("replicas", strconv.Itoa(max(1, replicas)), ""); replicas < 2 {
-		u.set("ack", "async", "there is no replica to wait for")
-	}
-	return true
-}
-
-// service reads a Service of Kubernetes: another name for the pods that it selects.
-func (d *draft) service(o *object, name string) {
-	var selector map[string]string
-	if o.Spec.Selector.Decode(&selector) != nil {
-		return
-	}
-	var pods []share
-	for _, u := range d.units {
-		if u.selected(selector) && sameNamespace(u.namespace, o.Metadata.Namespace) {
-			pods = append(pods, share{u, float64(u.replicas())})
-		}
-	}
-	if len(pods) > 0 {
-		d.services[name] = weigh(pods)
-		for _, s := range d.services[name].to {
-			s.unit.part = s.part // unless other services call it
-		}
-	}
-	if o.Spec.Type == "LoadBalancer" || o.Spec.Type == "NodePort" {
-		if w := d.way(name); w != nil {
-			d.enter(w, 1, ", from outside through "+o.Metadata.Name)
-		}
-	}
-}
-
-// budget reads a PodDisruptionBudget.
-func (d *draft) budget(o *object, n *yaml.Node) {
-	var selector struct {
-		Labels map[string]string `yaml:"matchLabels"`
-	}
-	if o.Spec.Selector.Decode(&selector) != nil {
-		return
-	}
-	for _, u := range d.units {
-		if !u.selected(selector.Labels) || u.is != "" || !sameNamespace(u.namespace, o.Metadata.Namespace) {
-			continue
-		}
-		missing := o.Spec.MaxUnavailable
-		if least, percent := strings.CutSuffix(o.Spec.MinAvailable, "%"); missing == "" {
-			least, err := strconv.Atoi(least)
-			if err != nil {
-				d.leave(n.Line, "PodDisruptionBudget %s: expected minAvailable or maxUnavailable", o.Metadata.Name)
-				return
-			}
-			if percent {
-				least = (least*u.replicas() + 99) / 100
-			}
-			missing = strconv.Itoa(max(0, u.replicas()-least))
-		}
-		u.set("disruption", missing, "")
-	}
-}
-
 // selected reports whether the pods of a unit have all these labels, at least one.
-func (u *unit) selected(labels map[string]string) bool {
-	selected := len(labels) > 0
-	for label, value := range labels { // order-free: all must be equal
-		selected = selected && u.labels[label] == value
+func (u *unit) selected(labels map[string]string) bool { return hasLabels(u.labels, labels) }
+
+func hasLabels(own, wanted map[string]string) bool {
+	selected := len(wanted) > 0
+	for label, value := range wanted { // order-free: all must be equal
+		selected = selected && own[label] == value
 	}
 	return selected
 }
 
-func (d *draft) autoscaler(o *object, n *yaml.Node) {
-	s, target, least := &o.Spec, o.Spec.CPU, 1
-	for _, m := range s.Metric {
-		if m.Resource.Name == "cpu" {
-			target = m.Resource.Target.Average
+// podDefaults are the settings of pods whose manifest says nothing.
+var podDefaults = []setting{
+	{"readiness", "none", "unless a manifest has a probe"},
+	{"drain", "0s", "a guess: a program stops as soon as it gets SIGTERM"},
+}
+
+// writeCluster writes the field kubernetes, and the field defaults with further settings. The lag of endpoints is the
+// default of kube-proxy's minSyncPeriod.
+func writeCluster(b *bytes.Buffer, more ...setting) {
+	fmt.Fprintf(b, "kubernetes: {machines: %d, lag: 1s}    # guesses\ndefaults:\n", machines)
+	for _, s := range slices.Concat(podDefaults, more) {
+		fmt.Fprintf(b, "  %s: %s    # %s\n", s.key, s.value, s.why)
+	}
+}
+
+// writeSettle gives slow pods the time to return after the faults of a draft. A run allows them half of settle.
+func (d *draft) writeSettle(b *bytes.Buffer) {
+	const backoff = 10 * time.Second
+	var slowest *unit
+	for _, u := range d.units {
+		if u.startTime > 0 && (slowest == nil || u.startTime > slowest.startTime) {
+			slowest = u
 		}
 	}
-	if s.Least != nil {
-		least = *s.Least
+	if slowest != nil {
+		settle := min(2*(slowest.startTime+backoff), time.Hour)
+		fmt.Fprintf(b, "settle: %s    # a pod of %s can take %s to get ready\n",
+			podspec.Time(settle), slowest.name, podspec.Time(slowest.startTime))
 	}
-	u := d.unit(d.inNamespace(serviceName(s.Target.Name), o.Metadata.Namespace))
-	if u == nil || target == 0 || least < 1 || s.Most < least {
-		d.leave(n.Line, "HorizontalPodAutoscaler %s: expected a deployment above it, and a target for the CPU utilization", o.Metadata.Name)
-		return
-	}
-	u.set("scale", fmt.Sprintf("%d-%d at %d%%", least, s.Most, target), "")
 }

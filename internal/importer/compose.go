@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/compose"
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
@@ -156,11 +157,8 @@ func (d *draft) composeService(u *unit, s *compose.Sketch) {
 		d.entries[u.name] = ", through its port"
 	}
 	u.set("replicas", strconv.Itoa(s.Replicas), "")
-	if cores := math.Ceil(s.CPUs); cores > 1 {
-		u.set("cores", strconv.Itoa(int(cores)), "")
-	}
-	if s.CPUs != math.Ceil(s.CPUs) {
-		d.leaveAt(s.Place, "the limit of %v CPUs of %s: it gets whole cores", s.CPUs, s.Name)
+	if s.CPUs > 0 {
+		u.limitCPU(podspec.CPU(math.Ceil(float64(min(s.CPUs, 1024) * 1000))))
 	}
 }
 

@@ -21,7 +21,7 @@ func TestCompose(t *testing.T) {
   seed: {image: x, profiles: [other]}`,
 			}, "compose.yaml",
 			[]string{"Calls: web -> db.", "replicas: 3", "compose.yaml:2: the variables of gone.env", "compose.yaml:2: volumes",
-				"compose.yaml:4: seed: it starts only with COMPOSE_PROFILES=other", "count as empty: PASSWORD", "limit of 1.5 CPUs"},
+				"compose.yaml:4: seed: it starts only with COMPOSE_PROFILES=other", "count as empty: PASSWORD", "cpu-limit: 1500m"},
 		},
 		"an override, and another file": {
 			map[string]string{

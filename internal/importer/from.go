@@ -24,8 +24,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/internal/traces"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -108,6 +108,7 @@ type draft struct {
 	left         []string          // what was left out, and where
 	others       map[string]*other // kinds and fields that were left out, perhaps often
 
+	skippedPods    []map[string]string // the labels of workloads that were left out
 	composeFiles   []composeFile
 	kustomizations []string
 	aliases        map[string]string // further names of units
@@ -140,6 +141,10 @@ type unit struct {
 	composed  bool // a Compose file describes it
 	namespace string
 	addresses []address // from which calls come
+
+	request      podspec.CPU   // of all containers of a pod
+	lacksRequest bool          // a container has none
+	startTime    time.Duration // the longest time until a new pod is ready, if its probes delay that
 }
 
 // requests returns the names of what the unit can be asked for.
@@ -228,15 +233,6 @@ func (d *draft) omitAt(place, what string) {
 	d.others[what].count++
 }
 
-// omitKeys reports those of some fields that a mapping has.
-func (d *draft) omitKeys(n *yaml.Node, keys ...string) {
-	for _, key := range keys {
-		if value := yamlfile.Field(n, key); value != nil {
-			d.omit(value.Line, key)
-		}
-	}
-}
-
 // printable replaces what could end a line or a comment of the draft.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
@@ -295,9 +291,9 @@ func (d *draft) read(path string, text []byte) error {
 // readWith calls a reader of a file, and notes the file as a source if it had something to say.
 func (d *draft) readWith(path string, read func() error) error {
 	d.file = printable(filepath.Base(path))
-	before := len(d.units) + len(d.later)
+	before := len(d.units) + len(d.later) + len(d.environments)
 	err := read()
-	if len(d.units)+len(d.later) > before && !slices.Contains(d.sources, d.file) {
+	if len(d.units)+len(d.later)+len(d.environments) > before && !slices.Contains(d.sources, d.file) {
 		d.sources = append(d.sources, d.file)
 	}
 	if placed := new(textfile.Error); err != nil && !errors.As(err, &placed) {
@@ -330,7 +326,7 @@ func (d *draft) write() []byte {
 		fmt.Fprintf(b, "workload: {timeout: %v}    # users wait for the delays\n", slow+5*time.Second)
 	}
 	if d.kubernetes {
-		fmt.Fprintf(b, "kubernetes: {machines: %d}    # a guess\n", machines)
+		writeCluster(b, setting{"balance", "random", "as kube-proxy does"})
 	}
 	fmt.Fprint(b, "services:\n")
 	for _, u := range d.units {
@@ -352,6 +348,7 @@ func (d *draft) write() []byte {
 		fmt.Fprintf(b, "faults:\n  - at 10s for 3s: kill random 1 of %s\n", victim.name)
 	}
 	fmt.Fprint(b, "run: 40s\n")
+	d.writeSettle(b)
 	head := d.head()
 	d.writeLeft(b)
 	return append([]byte(head), b.Bytes()...)

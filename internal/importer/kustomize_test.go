@@ -29,7 +29,7 @@ func TestKustomize(t *testing.T) {
 			[]string{"Calls: web -> api, cache."},
 		},
 		"a merge in a file": {"patchesStrategicMerge: [seven.yaml]", []string{"  web:\n    replicas: 7"}},
-		"a deletion":        {"patches: [{patch: '" + web + "$patch: delete}'}]", []string{"No call was found", "!web"}},
+		"a deletion":        {"patches: [{patch: '" + web + "$patch: delete}'}]", []string{"No call was found", "!web.serve"}},
 		"operations": {
 			`patches: [{target: {kind: Deployment, name: w.*}, patch: '[{op: replace, path: /spec/replicas, value: 6},
 				{op: remove, path: /spec/template/spec/containers/0/env/0}]'}]`,

@@ -72,6 +72,7 @@ func (t *traced) write(latencies string) []byte {
 	t.writeApplication(b, peak, t.kubernetes)
 	victim := slices.MaxFunc(t.Services, func(a, b *traces.Service) int { return a.Replicas - b.Replicas })
 	fmt.Fprintf(b, "faults:\n  - at 10s for 3s: kill random 1 of %s\nrun: 40s\n", victim.Name)
+	t.writeSettle(b)
 	t.writeLeft(b)
 	return b.Bytes()
 }
@@ -94,9 +95,10 @@ func (t *traced) writeApplication(b *bytes.Buffer, load traces.Recording, kubern
 	patience := max(time.Second, (2 * t.Slowest).Round(time.Second))
 	fmt.Fprintf(b, "workload: {timeout: %v}\n", 2*patience)
 	fmt.Fprintf(b, "link: {latency: %s}    # the rest of the network is in the times of the services\n", traces.Round(traces.Latency))
-	fmt.Fprintf(b, "defaults: {timeout: %v}    # a guess\n", patience)
 	if kubernetes {
-		fmt.Fprintf(b, "kubernetes: {machines: %d}    # a guess\n", machines)
+		writeCluster(b, setting{"timeout", patience.String(), "a guess"})
+	} else {
+		fmt.Fprintf(b, "defaults: {timeout: %v}    # a guess\n", patience)
 	}
 	fmt.Fprint(b, "services:\n")
 	for _, s := range t.Services {
@@ -137,7 +139,7 @@ var podSettings = []string{"scale", "disruption", "stateful"}
 // cores and the hits of its cache, and a store has other settings than a service.
 func (t *traced) keeps(u *unit, key string) bool {
 	return key == "replicas" || key == "labels" || key == "namespace" ||
-		u.is == "" && !slices.Contains([]string{"cores", "speed", "keep", "items", "collapse"}, key)
+		u.is == "" && !slices.Contains([]string{"cores", "speed", "cpu-limit", "keep", "items", "collapse"}, key)
 }
 
 // omissions lists what the traces and the configurations have, but the model lacks.

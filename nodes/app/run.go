@@ -163,7 +163,10 @@ func (a *app) deploy(c *scenarios.Cluster, values scenarios.Values, injected mut
 		}
 		for _, name := range s.names {
 			if s.store == nil && a.kube == nil {
-				c.World().Node(name, r.boot(s)).SetCores(s.Cores)
+				n := c.World().Node(name, r.boot(s))
+				if n.SetCores(s.Cores); s.CPULimit > 0 {
+					n.LimitCPU(float64(s.CPULimit) / 1000)
+				}
 			}
 			c.World().Lookup(name).SetLabel("service", s.name)
 			c.World().Lookup(name).SetLabel("app", s.name) // as in most Kubernetes clusters

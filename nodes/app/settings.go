@@ -78,7 +78,7 @@ type settings struct {
 	PreStop     time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a deleted pod serves on before it gets SIGTERM"`
 	GracePeriod time.Duration `default:"30s" min:"0s" help:"with kubernetes: time for pre-stop and drain, after which a pod is killed"`
 
-	CPULimit    podspec.CPU     `default:"none" help:"with kubernetes: CPU time at which a pod is throttled, such as 250m or 2"`
+	CPULimit    podspec.CPU     `default:"none" help:"CPU time at which a replica is throttled, such as 250m or 2"`
 	Memory      podspec.Memory  `default:"none" help:"with memory-limit: memory that a pod uses, such as 100Mi + 2Mi per request"`
 	MemoryLimit podspec.Bytes   `default:"none" help:"with kubernetes: memory at which a pod is killed, such as 256Mi"`
 	ScaleUp     podspec.Scaling `default:"cluster" help:"with scale: how fast pods are added, such as 4 per 1m or 50% per 1m; or never"`

@@ -1,0 +1,13 @@
+# Three failed probes restart a pod.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 3
+  template:
+    metadata: {labels: {tier: front}}
+    spec:
+      containers:
+        - name: shop
+          image: example.com/shop:2
+          livenessProbe: {httpGet: {port: 80}, periodSeconds: 3, timeoutSeconds: 3}

@@ -1,0 +1,12 @@
+# No probes, hooks or limits.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 3
+  template:
+    metadata: {labels: {tier: front}}
+    spec:
+      containers:
+        - name: shop
+          image: example.com/shop:2
