@@ -7,9 +7,11 @@ package web
 
 import (
 	"fmt"
+	"path"
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -20,6 +22,7 @@ type Ask struct {
 	Mutant   string           `json:"mutant,omitempty"`
 	Knobs    scenarios.Values `json:"knobs,omitempty"`
 	Faults   []string         `json:"faults,omitempty"` // besides those of the scenario
+	Text     string           `json:"text,omitempty"`   // a scenario file; with it, Scenario only names the file
 }
 
 // AskFor returns the Ask for a run of a scenario.
@@ -41,8 +44,24 @@ func (a Ask) load(c scenarios.Catalog) (*scenarios.Scenario, scenarios.Options, 
 		}
 		o.Faults = append(o.Faults, f)
 	}
+	if a.Text != "" {
+		s, err := scene.Parse(c, a.file(), []byte(a.Text))
+		return s, o, err
+	}
 	s, err := c.Load(a.Scenario)
 	return s, o, err
+}
+
+// file returns the name under which the page offers the text for download.
+func (a Ask) file() string { return path.Base(a.Scenario) + ".yaml" }
+
+// source returns the text of the scenario that the Ask has loaded.
+func (a Ask) source(s *scenarios.Scenario) (string, error) {
+	if a.Text != "" {
+		return a.Text, nil
+	}
+	text, err := scene.Source(s)
+	return string(text), err
 }
 
 // micros is the unit of time in records.

@@ -16,7 +16,7 @@ import (
 
 // browser is a Chromium that a test drives, over the DevTools protocol.
 type browser struct {
-	t       *testing.T
+	t       testing.TB
 	in      io.Writer
 	replies chan reply
 	id      int
@@ -35,9 +35,9 @@ type reply struct {
 const patience = 2 * time.Minute // after that, the page hangs
 
 // start starts a browser, or skips the test.
-func start(t *testing.T) *browser {
+func start(t testing.TB) *browser {
 	t.Helper()
-	if !effort.All() || testing.Short() {
+	if _, isTest := t.(*testing.T); isTest && (!effort.All() || testing.Short()) {
 		t.Skip("a browser takes seconds to start: ORRERY_TESTS=all")
 	}
 	var path string

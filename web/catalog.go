@@ -23,6 +23,8 @@ type System struct {
 	Mutants   []Mutant   `json:"mutants"`
 	Scenarios []Scenario `json:"scenarios"`
 	Thumbnail *thumbnail `json:"thumbnail,omitempty"` // for the page alone
+
+	Described bool `json:"described,omitempty"` // each scenario describes its own system, and has its own knobs
 }
 
 // Knob is a setting that people can change.
@@ -43,6 +45,7 @@ type Mutant struct {
 type Scenario struct {
 	Name   string           `json:"name"` // such as raft/calm
 	Shows  string           `json:"shows"`
+	Tags   []string         `json:"tags,omitempty"`
 	Knobs  scenarios.Values `json:"knobs,omitempty"`
 	Mutant string           `json:"mutant,omitempty"`
 	Seed   string           `json:"seed,omitempty"`
@@ -55,8 +58,9 @@ func describe(version string, list []*scenarios.Scenario) Catalog {
 	for _, s := range list {
 		if n := len(c.Systems); n == 0 || c.Systems[n-1].Name != s.System.Name {
 			c.Systems = append(c.Systems, describeSystem(s.System))
+			c.Systems[n].Described = s.Described != nil
 		}
-		x := Scenario{Name: s.FullName(), Shows: s.Shows, Knobs: s.Knobs, Mutant: s.Mutant, Lasts: micros(s.Run)}
+		x := Scenario{Name: s.FullName(), Shows: s.Shows, Tags: s.Tags, Knobs: s.Knobs, Mutant: s.Mutant, Lasts: micros(s.Run)}
 		if s.Seed != nil {
 			x.Seed = strconv.FormatUint(*s.Seed, 10)
 		}

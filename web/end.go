@@ -9,6 +9,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"
@@ -29,6 +30,8 @@ type End struct {
 	Pictures *pictures `json:"pictures,omitempty"` // for the page alone
 
 	Lesson []scenarios.Shown `json:"lesson,omitempty"` // what the run says about each step of its scenario's lesson
+
+	View any `json:"view,omitempty"` // the call graph, the charts and the settings; its form changes with the page
 }
 
 // Sentence is a sentence of the story, and the scene in which it can be watched.
@@ -57,11 +60,11 @@ const (
 	kindEnd     = "end"
 )
 
-func (r *recorder) end(report *scenarios.Report) *End {
+func (r *recorder) end(report *scenarios.Report) (*End, error) {
 	var text strings.Builder
 	report.Story = story.Of(r.Run, report)
 	_ = report.WriteText(&text) // a strings.Builder takes everything
-	e := &End{Version: record.Version(), Report: report, Text: text.String(), Faults: faultsOf(report), Stale: []int64{}}
+	e := &End{Version: record.Version(), Report: report, Text: text.String(), Faults: faultsOf(r.scene), Stale: []int64{}}
 	e.Every, e.Answers = answers(report.History().Ops, report.At)
 	e.Lesson = shown(r.run.Scenario, report)
 	if report.Hash != "" { // else a process hung, and the record ends in the middle of something
@@ -70,25 +73,16 @@ func (r *recorder) end(report *scenarios.Report) *End {
 	e.Story = append(e.Story, result(report))
 	r.scenes(e, stale(report.History()))
 	r.flush()
-	return e
+	opened, err := open(r.scenario, r.options, r.scene)
+	e.View, r.outcome = &overview{Opened: opened, Observed: r.observe(e)}, report.Outcome()
+	return e, err
 }
 
 // faultsOf returns the faults of a run that have a duration.
-func faultsOf(report *scenarios.Report) []Fault {
+func faultsOf(s *scene.Scene) []Fault {
 	list := []Fault{}
-	open := map[string]int{}
-	for _, m := range report.Timeline {
-		if m.Who != "fault" || strings.HasPrefix(m.Text, "skipped ") {
-			continue
-		}
-		if text, ends := strings.CutPrefix(m.Text, "end of "); ends {
-			if i, known := open[text]; known {
-				list[i].To = micros(m.At)
-			}
-			continue
-		}
-		open[m.Text] = len(list)
-		list = append(list, Fault{micros(m.At), micros(report.At), m.Text})
+	for _, p := range s.Faults {
+		list = append(list, Fault{micros(p.From), micros(p.To), p.Text})
 	}
 	return list
 }

@@ -11,6 +11,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -25,12 +26,26 @@ type Recording struct {
 	End   *End   `json:"end"`
 }
 
-// Recorded runs a scenario and returns its record.
+// Recorded runs a scenario and returns its record, with the traces of some requests.
 func Recorded(s *scenarios.Scenario, o scenarios.Options) (*Recording, error) {
+	r, recorder, err := recorded(s, o)
+	if err != nil {
+		return r, err
+	}
+	defer recorder.stop()
+	if v, ok := r.End.View.(*overview); ok && v.Observed != nil {
+		v.Traces, v.Opened.Settings = recorder.samples(), []scene.Setting{} // nobody can change them
+	}
+	return r, nil
+}
+
+// recorded returns a record for a site, whose simulator makes the traces.
+func recorded(s *scenarios.Scenario, o scenarios.Options) (*Recording, *recorder, error) {
 	r := &Recording{Ask: AskFor(s, o)}
-	end, err := Record(s, o, func(p Part) { r.Parts = append(r.Parts, p) })
+	recorder := newRecorder(func(p Part) { r.Parts = append(r.Parts, p) })
+	end, err := recorder.record(s, o)
 	r.End = end
-	return r, err
+	return r, recorder, err
 }
 
 // WriteRun writes a page with one run, which needs nothing beside it.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -26,6 +27,8 @@ type Part struct {
 	Traffic  [][]any    `json:"traffic,omitempty"`  // time, from, to: some of the messages
 	Messages [][]any    `json:"messages,omitempty"` // sent, ended, from, to, fate, name
 	Ops      [][]any    `json:"ops,omitempty"`      // called, ended, client, text, outcome, output, stale
+
+	View any `json:"view,omitempty"` // progress, for a page that waits; its form changes with the page
 }
 
 // Node is a server or a client.
@@ -47,6 +50,9 @@ const (
 // frames is the number of moments at which all of a run is recorded.
 const frames = 600
 
+// chartEvents is the number of events after which a page that waits gets the charts so far.
+const chartEvents = 60_000
+
 // recorder turns the record of a run into parts.
 type recorder struct {
 	*record.Run
@@ -63,13 +69,31 @@ type recorder struct {
 	links  map[record.Pair]int
 	calls  map[[2]string]bool // between services, until the first part is sent
 	events []uint64           // of the sentences
+
+	scenario   *scenarios.Scenario // as it was asked for: a storm can draw another one for the run
+	options    scenarios.Options
+	watcher    *scene.Watcher
+	scene      *scene.Scene // when the run is over
+	outcome    sim.Status
+	replayable *record.Run // see complete
+	live       bool        // somebody waits for the parts
+	charted    uint64      // the event of the last chart in a part
 }
 
 // Record runs a scenario. It calls send with each part of the record while the run goes on, and returns the
 // end of the record.
 func Record(s *scenarios.Scenario, o scenarios.Options, send func(Part)) (*End, error) {
+	return newRecorder(send).record(s, o)
+}
+
+func newRecorder(send func(Part)) *recorder {
 	r := &recorder{send: send, shapes: map[string]int{}, links: map[record.Pair]int{}, calls: map[[2]string]bool{}}
 	r.Run = record.New(record.Options{Instant: r.instant})
+	return r
+}
+
+func (r *recorder) record(s *scenarios.Scenario, o scenarios.Options) (*End, error) {
+	r.scenario, r.options = s, o
 	observe := o.Observe
 	o.Observe = func(run *scenarios.Run) {
 		if observe != nil {
@@ -88,32 +112,46 @@ func Record(s *scenarios.Scenario, o scenarios.Options, send func(Part)) (*End, 
 		r.Stop() // the process that hangs still owns the world
 	} else {
 		r.Finish()
+		r.watcher.Finish()
 		r.frame(r.Events())
 	}
-	end := r.end(run.Judge(out))
+	r.scene = r.watcher.Scene()
+	end, err := r.end(run.Judge(out))
 	end.Pictures = r.pictures(s, o, end)
-	return end, nil
+	return end, err
 }
 
 func (r *recorder) begin(run *scenarios.Run) {
 	r.run = run
 	r.every = max((run.Scenario.Run+run.Scenario.Settle)/frames, 10*time.Millisecond)
 	r.Watch(run.World)
+	r.watcher = scene.Watch(run, r.Run)
 }
 
 // instant records a frame if one is due, and sends a part from time to time.
 func (r *recorder) instant(event uint64) {
 	const parts = 30 // per run
 	now := r.run.World.Now()
+	if r.live && event >= r.charted+chartEvents {
+		r.charted = event
+		r.send(Part{To: micros(now), View: r.progress(chartOf(r.watcher.Scene()))})
+	}
 	if event == 0 || now < r.next {
 		return
 	}
 	r.next = now - now%r.every + r.every
 	r.frame(event)
 	if now >= r.sent+r.every*frames/parts {
+		if r.live {
+			r.part.View = r.progress(nil)
+		}
 		r.flush()
 		r.sent = now
 	}
+}
+
+func (r *recorder) progress(c *chart) progress {
+	return progress{End: micros(max(r.run.Scenario.Run+r.run.Scenario.Settle, r.run.World.Now())), Chart: c}
 }
 
 // frame records the cluster as it is after an event.
@@ -176,15 +214,30 @@ func (r *recorder) state(at time.Duration, node int, s *record.State) []any {
 	if s == nil || r.Nodes()[node].Client {
 		return nil
 	}
-	condition := well
+	names, values := fieldsOf(s, at)
+	key := fmt.Sprint(names)
+	shape, known := r.shapes[key]
+	if !known {
+		shape = len(r.shapes)
+		r.shapes[key] = shape
+		r.part.Shapes = append(r.part.Shapes, names)
+	}
+	return append([]any{micros(at), node, conditionOf(s), shape}, values...)
+}
+
+func conditionOf(s *record.State) int {
 	switch {
 	case !s.Up:
-		condition = down
+		return down
 	case s.Paused:
-		condition = limping
+		return limping
 	}
-	names := []string{}
-	values := []any{micros(at), node, condition, 0}
+	return well
+}
+
+// fieldsOf returns what a server shows, and what is unusual about its machine.
+func fieldsOf(s *record.State, at time.Duration) (names []string, values []any) {
+	names = []string{}
 	add := func(name string, value any) { names, values = append(names, name), append(values, value) }
 	for _, f := range s.Fields {
 		add(f.Name, f.Value)
@@ -200,15 +253,7 @@ func (r *recorder) state(at time.Duration, node int, s *record.State) []any {
 	if wrong := s.ClockErrorAt(at).Round(time.Millisecond); wrong != 0 {
 		add("clock", wrong.Seconds())
 	}
-	key := fmt.Sprint(names)
-	shape, known := r.shapes[key]
-	if !known {
-		shape = len(r.shapes)
-		r.shapes[key] = shape
-		r.part.Shapes = append(r.part.Shapes, names)
-	}
-	values[3] = shape
-	return values
+	return names, values
 }
 
 // between records what happened since the last frame: some of the messages, and every change of a link.

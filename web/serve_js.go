@@ -10,6 +10,7 @@ import (
 // Serve gives the worker of a page one function, orrery(request, tell), and never returns. tell gets the
 // parts of a record while the run goes on, and at last the answer or an error.
 func Serve(systems scenarios.Catalog) {
+	s := &session{systems: systems}
 	js.Global().Set("orrery", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		text, tell := args[0].String(), args[1]
 		go func() { // a callback must not block
@@ -20,11 +21,11 @@ func Serve(systems scenarios.Catalog) {
 				}
 				tell.Invoke(kind, string(b))
 			}
-			var r Request
-			err := json.Unmarshal([]byte(text), &r)
+			var q query
+			err := json.Unmarshal([]byte(text), &q)
 			if err == nil {
 				var answer any
-				if answer, err = r.answer(systems, func(part any) { give("part", part) }); err == nil {
+				if answer, err = s.answer(q, func(part any) { give("part", part) }); err == nil {
 					give("end", answer)
 				}
 			}

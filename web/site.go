@@ -65,13 +65,13 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 }
 
 // writeRuns writes the record of the first run of each lesson, so that these open at once.
-func writeRuns(dir string, systems scenarios.Catalog) (recorded []Ask, err error) {
+func writeRuns(dir string, systems scenarios.Catalog) (asks []Ask, err error) {
 	lessons, err := systems.Lessons()
 	if err != nil {
 		return nil, err
 	}
 	for i, s := range lessons {
-		r, err := Recorded(s, s.Lesson.Steps[0].Options)
+		r, _, err := recorded(s, s.Lesson.Steps[0].Options)
 		if err != nil {
 			return nil, err
 		}
@@ -83,9 +83,9 @@ func writeRuns(dir string, systems scenarios.Catalog) (recorded []Ask, err error
 		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("run%d.js", i)), script, 0o644); err != nil {
 			return nil, err
 		}
-		recorded = append(recorded, r.Ask)
+		asks = append(asks, r.Ask)
 	}
-	return recorded, nil
+	return asks, nil
 }
 
 // openingRun records the run with which a site opens: a stale read, or else the first scenario.
@@ -94,7 +94,8 @@ func openingRun(systems scenarios.Catalog, first *scenarios.Scenario) (*Recordin
 	if err != nil {
 		s, o = first, scenarios.Options{Seed: first.DefaultSeed()}
 	}
-	return Recorded(s, o)
+	r, _, err := recorded(s, o)
+	return r, err
 }
 
 // buildEngine builds this program for the browser, and returns a script that hands it to the page.

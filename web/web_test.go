@@ -3,12 +3,10 @@ package web_test
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/internal/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/web"
@@ -90,8 +88,15 @@ func TestOneFile(t *testing.T) {
 	}
 	b.click("#sentences button", "a stale read")
 	b.wait(`document.querySelector('.client.bad')`)
+	b.click(".server", "")
+	if got := b.text("#menu code"); !strings.Contains(got, "run registers/stale-reads --seed 1") {
+		t.Errorf("the menu advises %q, expected the command of the report", got)
+	}
+	b.press("Escape")
+	b.click("[data-chart=latency] svg", "")
+	b.wait(`document.querySelectorAll('#trace .spans li').length > 1`)
 	b.open(path, "#/story?run=raft/calm&format=7")
-	b.wait(`/format 7, .* format 1/.test(document.querySelector('#note').textContent) && location.hash.endsWith('format=7')`)
+	b.wait(`/format 7, .* format 2/.test(document.querySelector('#note').textContent) && location.hash.endsWith('format=7')`)
 	b.call("Emulation.setScriptExecutionDisabled", map[string]any{"value": true}, nil)
 	b.open(path, "")
 	if got := b.eval(`document.body.innerText`); !strings.Contains(got, "a stale read") || !strings.Contains(got, "Result: the check linearizable failed.") {
@@ -103,26 +108,17 @@ func TestOneFile(t *testing.T) {
 // TestSite uses a site as a person would: it opens the file, plays, breaks something, and follows a link.
 func TestSite(t *testing.T) {
 	b := start(t)
-	dir := t.TempDir()
-	site := exec.Command(filepath.Join(t.TempDir(), "orrery"), "site", ".")
-	if out, err := exec.Command("go", "build", "-o", site.Path, "../cmd/orrery").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	site.Dir = dir // an empty folder outside the module
-	if out, err := site.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	path := filepath.Join(dir, "index.html")
+	path := site(t)
 	b.open(path, "#/lesson")
 	b.click("#tabs a", "Story")
 	b.wait(`document.querySelector('#stage').clientWidth > 0`)
 	b.open(path, "")
+	b.click(".starts a", "Follow a story")
 	b.click("#sentences button", "becomes leader")
 	b.wait(`document.body.classList.contains('playing')`)
 	b.click(".server", "leader")
 	b.click("#menu button", "Crash")
 	b.click("#changes li", "crash n")
-	const ready = `document.querySelector('#sentences button') && !document.body.classList.contains('busy')`
 	b.wait(ready)
 	link := b.eval(`location.hash`)
 	story := b.text("#sentences")
@@ -148,39 +144,15 @@ func TestSite(t *testing.T) {
 		t.Errorf("a damaged link says %q", got)
 	}
 	b.open(path, "#/story?run=raft/calm&fault=at+1s:+crush+n1")
-	b.wait(`document.querySelector('#note button')`)
+	b.wait(`document.querySelector('#note span button')`)
 	if got := b.text("#note"); !strings.Contains(got, "crush") {
 		t.Errorf("a link with a wrong fault says %q", got)
 	}
-	b.click("#note button", "")
+	b.click("#note span button", "")
 	b.wait(ready)
 	followStoredLink(t, b, path)
 	takeLesson(t, b, path)
 	b.quiet()
-}
-
-// TestAccessible lets axe-core examine the page, in light and dark, on a screen and on a phone.
-func TestAccessible(t *testing.T) {
-	axe, err := os.ReadFile(os.Getenv("AXE"))
-	if err != nil {
-		effort.Missing(t, "no axe-core here: npm install axe-core, and set AXE to its axe.min.js")
-	}
-	b := start(t)
-	s := load(t, "registers/stale-reads")
-	path := write(t, s, scenarios.Options{Seed: 1})
-	b.call("Page.setBypassCSP", map[string]any{"enabled": true}, nil)
-	for _, scheme := range []string{"light", "dark"} {
-		for _, width := range []int{390, 1280} {
-			b.call("Emulation.setEmulatedMedia", map[string]any{"features": []any{map[string]string{"name": "prefers-color-scheme", "value": scheme}}}, nil)
-			b.call("Emulation.setDeviceMetricsOverride", map[string]any{"width": width, "height": 844, "deviceScaleFactor": 1, "mobile": false}, nil)
-			b.open(path, "")
-			b.click(".server", "")
-			b.eval(string(axe) + "; 0")
-			if found := b.eval(`axe.run().then(r => r.violations.map(v => v.id + ': ' + v.nodes.map(n => n.html).join(' ')).join('\n'))`); found != "" {
-				t.Errorf("%s, %d pixels:\n%s", scheme, width, found)
-			}
-		}
-	}
 }
 
 // TestAsk: a link can hold every seed, and JSON in a browser has only 53 bits for a number.

@@ -36,7 +36,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"nodes/*", core + " nodes/* internal/wasm internal/deploy internal/compose internal/gomodule internal/importer", "a system may import other systems, but not the list of all systems, nor the packages that display runs"},
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " internal/shape telemetry/... tui/... internal/scene", "the player gets the systems as an argument, so it must not import them"},
-	{"web", core + " internal/shape web internal/scene", "the page gets the systems as an argument, so it must not import them"},
+	{"web", core + " internal/shape web internal/importer internal/scene", "the page gets the systems as an argument, so it must not import them"},
 	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/sweep internal/vet internal/risks internal/museum internal/class internal/chart internal/reference nodes/echo telemetry/... tui/... web", "the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},

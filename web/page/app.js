@@ -1,142 +1,217 @@
 // The page: its views, its links and its keys.
 // @ts-nocheck
+import { Bench } from './bench.js';
 import { Compare } from './compare.js';
 import { $, data, h } from './dom.js';
+import { onDrop } from './files.js';
+import { Gallery } from './gallery.js';
+import { Inspector } from './inspect.js';
+import { keep } from './kept.js';
 import { Lesson } from './lesson.js';
-import { find, format, parse, same, sound } from './link.js';
+import { format, parse, same, sound, withText } from './link.js';
+import { Menu } from './menu.js';
+import { TOO_LARGE } from './packed.js';
 import { Player } from './player.js';
+import { thumbnail } from './shapes.js';
 import { Story } from './story.js';
+import { Tray } from './tray.js';
 
-const catalog = data('catalog'), alone = data('alone'), opening = data('opening')?.ask ?? { run: catalog.systems[0].scenarios[0].name, seed: '1' };
-let view = 'story', ask = opening, loaded = null;
+const catalog = data('catalog'), alone = data('alone'), opening = data('opening').ask;
+let view = 'story', ask = opening, loaded = null, followed = 0;
 
+const menu = new Menu($('menu'));
+const inspector = new Inspector(menu, {
+  alone,
+  changeable: () => !alone && view !== 'lesson',
+  pause() {
+    player.pause();
+    return { run: player.record, t: player.now };
+  },
+  change,
+  trace: service => player.trace(player.now, service),
+});
 const player = new Player({
   onSentence: i => {
     story.at(i, player.playing);
     lesson.tell(i);
   },
-  onNode: openMenu,
+  onRest: t => tray.follow(t),
+  picks: {
+    node: (node, element) => inspector.node(node, element),
+    service: (service, element) => inspector.service(service, element),
+    call: (call, element) => inspector.call(call, element),
+  },
 });
-const compare = new Compare({ catalog, change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
-const story = new Story({ catalog, alone, change: next => open(next, { changed: true }), tell: i => player.tell(i) });
+const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
+const story = new Story({ catalog, alone, change: next => open(next, { changed: true, ...tray.isOpen && { at: player.now, play: false } }), tell: i => player.tell(i) });
 const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [next, null]; tabs(); } });
+const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });
+const bench = new Bench($('bench'), (next, { typed, at }) => {
+  if (view === 'bench') open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
+});
+const tray = new Tray($('tray'), {
+  query: request => player.query(request),
+  name: () => loaded.run,
+  node: i => player.record.nodes[i].name,
+  show: moment => player.freeze(moment),
+  add: (fault, at) => open(changed({ faults: [fault] }), { at, play: false, changed: true }),
+  closed: () => $('hand').focus(),
+});
 
-/** note shows a message above the story, with a way on. */
+/** note shows a message above the views, with a way on. */
 function note(...content) {
   $('note').hidden = !content.length;
-  $('note').replaceChildren(...content);
+  $('note').replaceChildren(...content.length ? [h('span', {}, ...content), h('button', { class: 'close', 'aria-label': 'Close', onclick: () => note() }, '×')] : []);
+}
+
+/** changed returns the ask with other settings and more faults. */
+const changed = ({ knobs, faults = [] }) => ({ ...ask, knobs: knobs ? { ...ask.knobs, ...knobs } : ask.knobs, faults: [...ask.faults ?? [], ...faults] });
+
+/** change runs the scenario with other settings and more faults. The workbench writes them into its text. */
+function change(more, at) {
+  if (view === 'bench') bench.write(more, at);
+  else open(changed(more), { at, play: Boolean(more.faults) && !tray.isOpen, changed: true });
+}
+
+/** address writes the link of the ask into the address. */
+function address(how = 'replaceState') {
+  if (ask.packed === TOO_LARGE) keep('large', ask.run, ask.text);
+  history[how](null, '', format({ view, ask }));
+  tabs();
 }
 
 /** open shows another run, and writes its link into the address. From a run that a person has changed, the browser
- * goes back to the one before. */
-async function open(next, { at = null, play = true, hash = null, version = null, changed = false } = {}) {
-  const before = ask;
+ * goes back to the one before, and the charts keep that one as a grey line. */
+async function open(next, { at = null, play = true, hash = null, version = null, changed = false, replace = !changed } = {}) {
   ask = next;
   story.show(ask);
-  history[changed ? 'pushState' : 'replaceState'](null, '', format({ view, ask }));
-  tabs();
+  address(replace ? 'replaceState' : 'pushState');
+  if (changed) note();
   try {
-    const end = await player.load(ask, { at, play });
+    const end = await player.load(ask, { at, play, whole: view === 'bench', compared: changed && loaded?.run === ask.run });
     if (!end) return;
     loaded = ask;
+    document.title = `Orrery: ${ask.run}`;
     story.story(end);
     story.at(player.sentence, false);
-    $('whole').textContent = end.text;
     if (hash && !end.report.hash.startsWith(hash)) note(`This link was made with another version of Orrery${version ? ` (${version})` : ''}, in which the run went differently. This is the run of this version (${end.version}).`);
+    await tray.reset(player.now);
   } catch (e) {
-    player.say('');
-    note(h('span', { class: 'lines' }, e.message), ' ', h('button', { onclick: () => { note(); open(loaded ?? opening); } }, loaded && !same(before, ask) ? 'Go back' : 'Show the opening run'));
+    if (view === 'bench' && !loaded && ask.text != null && /\.yaml:\d/.test(e.message)) return; // the editor has the mistakes
+    note(h('span', { class: 'lines' }, e.message), ' ', h('button', { onclick: back }, loaded && !same(loaded, ask) ? 'Go back' : 'Show the opening run'));
   }
 }
 
-/** openMenu shows the state of a server, and what can be done to it at this moment. */
-function openMenu(i, g) {
-  if (!player.record?.end) return;
-  player.pause();
-  const t = player.now, { name } = player.record.nodes[i], { condition, fields } = player.record.node(i, t), { scenario } = find(catalog, ask.run);
-  const menu = $('menu'), ms = Math.ceil(t / 1000), acts = { crash: `Crash ${name}`, isolate: `Cut ${name} off`, pause: `Pause ${name}` };
-  if (player.stage.servers.length < 2) delete acts.isolate; // there is nothing to cut it off from
-  const act = verb => {
-    closeMenu();
-    open({ ...ask, faults: [...ask.faults ?? [], `at ${ms}ms for 3s: ${verb} ${name}`] }, { at: ms * 1000 - 500, changed: true });
-  };
-  menu.replaceChildren(h('p', {}, h('b', {}, name), condition === 1 ? ' is down' : ''),
-    h('dl', {}, ...Object.entries(fields).filter(([, value]) => value !== '').map(([k, value]) => h('div', {}, h('dt', {}, k), h('dd', {}, String(value))))));
-  if (alone) menu.append(h('small', {}, 'This page has one run. To change it: '), h('code', {}, `orrery tui ${ask.run} --seed ${ask.seed}`));
-  else if (view === 'story' && t < scenario.lasts) menu.append(...Object.entries(acts).map(([verb, text]) => h('button', { onclick: () => act(verb) }, text)), h('small', {}, 'for 3 s, from this moment'));
-  menu.hidden = false;
-  menu.setAttribute('aria-label', name);
-  const box = $('picture').getBoundingClientRect(), node = g.querySelector('.body').getBoundingClientRect(), x = node.right - box.left + 12, room = box.width - menu.offsetWidth - 8;
-  menu.style.left = `${Math.max(8, x > room ? Math.min(room, node.left - box.left - menu.offsetWidth - 12) : x)}px`;
-  menu.style.top = `${Math.max(8, Math.min(node.top - box.top - 20, box.height - menu.offsetHeight - 8))}px`;
-  menu.opener = g;
-  menu.querySelector('button')?.focus({ preventScroll: true });
+/** back leaves a run that cannot be shown. */
+function back() {
+  const next = loaded && !same(loaded, ask) ? loaded : opening;
+  note();
+  if (view === 'bench') bench.show(next);
+  open(next, { play: view === 'story' });
 }
 
-function closeMenu() {
-  if ($('menu').hidden) return;
-  $('menu').hidden = true;
-  $('menu').opener.focus({ preventScroll: true });
+/** stop ends the run that is being simulated. The last whole one stays. */
+function stop() {
+  player.stop();
+  if (!loaded) return note('You stopped the run. ', h('button', { onclick: follow }, 'Run it again'));
+  ask = loaded;
+  address();
+  story.show(ask);
+  story.story(player.record.end);
+  if (view === 'bench') bench.stopped(ask);
+  tray.reset(player.now);
 }
 
 /** follow shows what the address says. */
-function follow() {
-  const link = parse(location.hash, catalog, ask);
-  if (link.error) {
-    player.pause();
-    document.body.dataset.view = view = 'story';
-    note(link.error);
-    return;
-  }
-  view = link.view;
-  document.body.dataset.view = view;
-  closeMenu();
-  note(...link.problems.length ? [link.problems.join(' ') + ' The rest of the link is shown.'] : []);
+async function follow() {
+  const mine = ++followed, link = await withText(parse(location.hash, catalog, ask));
+  if (mine !== followed) return;
+  menu.close();
+  tray.close();
+  document.body.dataset.view = view = alone ? 'story' : link.error ? 'gallery' : link.view;
+  note(...link.error ? [link.error] : link.problems.length ? [link.problems.join(' ') + ' The rest of the link is shown.'] : []);
   if (view !== 'lesson') lesson.leave();
-  if (view === 'lesson') lesson.show(link.more);
+  if (view !== 'story') player.pause();
+  if (view === 'gallery') gallery.show(link.more?.get('search') ?? '');
+  else if (view === 'lesson') lesson.show(link.more);
   else if (view === 'compare') {
-    player.pause();
     if (!loaded) ask = link.ask;
     const [knob, values] = (link.more.get('compare') ?? '').split('=');
     compare.show(link.ask, knob, values?.split(','));
-  } else if (!loaded || !same(loaded, link.ask) || link.hash && !player.record?.end?.report.hash.startsWith(link.hash)) {
-    open(link.ask, { at: link.at, play: link.at == null && !matchMedia('(prefers-reduced-motion: reduce)').matches, hash: link.hash, version: link.version });
-  } else if (link.at != null) player.seek(link.at);
+  } else if (!link.error) watch(link);
   tabs();
+}
+
+/** watch shows the run of a link, in the story or in the workbench. */
+function watch(link) {
+  if (view === 'bench') bench.show(link.ask);
+  const shown = loaded && same(loaded, link.ask) && same(loaded, ask);
+  if (!shown || link.hash && !player.record.end.report.hash.startsWith(link.hash)) {
+    const play = view === 'story' && link.at == null && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    if (loaded?.run !== link.ask.run) scrollTo(0, 0);
+    open(link.ask, { at: link.at, play, hash: link.hash, version: link.version });
+    return;
+  }
+  player.frame(view === 'bench');
+  if (link.at != null) player.seek(link.at);
 }
 
 /** tabs marks the current view. The others show the same run. */
 function tabs() {
   for (const a of $('tabs').children) {
-    a.href = format({ view: a.dataset.view, ask: a.dataset.view === 'compare' ? sound(ask) : ask });
+    a.href = a.dataset.view === 'gallery' ? '#/gallery' : format({ view: a.dataset.view, ask: a.dataset.view === 'compare' ? sound(ask) : ask });
     if (a.dataset.view === view) a.setAttribute('aria-current', 'page'); else a.removeAttribute('aria-current');
   }
 }
 
-$('go').onclick = () => player.toggle();
-$('back').onclick = () => player.go(-1);
-$('next').onclick = () => player.go(1);
-$('link').onclick = async () => {
-  const end = player.record?.end;
-  if (view === 'story' && end) history.replaceState(null, '', format({ view, ask, at: player.now, hash: end.report.hash, version: end.version }));
-  await navigator.clipboard?.writeText(location.href).catch(() => {}); // the address has it too
-  $('link').textContent = 'Copied';
+async function copyLink() {
+  const end = player.record?.end, runs = view === 'story' || view === 'bench';
+  if (view !== 'gallery' && ask.packed === TOO_LARGE) return note('This scenario is too large for a link. Download it in the workbench, and send the file.');
+  if (runs && loaded === ask) history.replaceState(null, '', format({ view, ask, at: player.now, hash: end.report.hash, version: end.version }));
+  const copied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
+  $('link').textContent = copied ? 'Copied' : 'Copy the address';
   setTimeout(() => { $('link').textContent = 'Copy link'; }, 1500);
-};
-addEventListener('hashchange', follow);
-addEventListener('keydown', e => {
-  if (e.target.matches('select, input') || e.ctrlKey || e.metaKey || e.altKey) return;
-  if (e.key === 'Escape') closeMenu();
-  else if (view !== 'story') return;
+}
+
+function onKey(e) {
+  if (e.key === 'Escape') return $('menu').hidden ? tray.close() : menu.close();
+  if (e.target.matches('select, input, textarea') || e.ctrlKey || e.metaKey || e.altKey) return;
+  if (e.key === '/' && !alone) location.hash = '#/gallery';
+  else if (view !== 'story' && view !== 'bench') return;
   else if (e.key === ' ' && !e.target.closest('button, a, summary')) player.toggle();
   else if (e.key === 'ArrowRight') player.go(1);
   else if (e.key === 'ArrowLeft') player.go(-1);
+  else if (e.key === 't') player.trace(player.now, '');
   else if (e.key === '.' || e.key === ',') {
     player.pause();
     player.seek(player.now + (e.key === '.' ? 200 : -200));
   } else return;
   e.preventDefault();
-});
+}
+
+$('go').onclick = () => player.toggle();
+$('back').onclick = () => player.go(-1);
+$('next').onclick = () => player.go(1);
+$('link').onclick = copyLink;
+$('worst').onclick = () => player.trace(player.record.end.view.observed.worst, '');
+$('progress').querySelector('button').onclick = stop;
+$('hand').onclick = () => {
+  if (!player.record) return;
+  player.pause();
+  player.picture.machines();
+  tray.open(player.now);
+};
+addEventListener('hashchange', follow);
+addEventListener('keydown', onKey);
+if (!alone) {
+  onDrop(async files => {
+    if (view !== 'bench') {
+      history.pushState(null, '', format({ view: 'bench', ask: { ...ask, knobs: undefined, faults: undefined } }));
+      await follow();
+    }
+    bench.import(files);
+  });
+}
 document.body.classList.remove('plain');
-$('tabs').hidden = alone; // a single run has nothing to compare with
+$('tabs').hidden = $('hand').hidden = alone; // a single run cannot be changed
 follow();

@@ -2,7 +2,7 @@
 // @ts-nocheck
 import { $, h, svg, took } from './dom.js';
 import { Engine } from './engine.js';
-import { find, format } from './link.js';
+import { format } from './link.js';
 import { perSecond, ticks } from './timeline.js';
 
 const SEEDS = 5, HEIGHT = 136, FLOOR = HEIGHT - 22;
@@ -11,22 +11,25 @@ export class Compare {
   #engine = new Engine(); #shown = '';
 
   /** change is called with the knob and the values to compare. */
-  constructor({ catalog, change }) {
-    Object.assign(this, { catalog, change });
+  constructor({ change }) {
+    this.change = change;
     new ResizeObserver(() => { if (this.result) this.#charts(); }).observe($('compare'));
   }
 
   /** show compares the values of a knob. Without one, it takes the setting that matters most to the scenario. */
   async show(ask, knob, values) {
-    const { system, scenario } = find(this.catalog, ask.run);
-    const setting = system.knobs.find(k => k.name === knob) ?? system.knobs.find(k => k.name in (scenario.knobs ?? {})) ?? system.knobs.find(k => k.choices) ?? system.knobs[0];
-    const key = JSON.stringify([ask, setting?.name, values]);
+    const key = JSON.stringify([ask, knob, values]);
     this.ask = ask;
     if (key === this.#shown) return;
     this.#shown = key;
     this.result = null;
-    if (!setting) return $('compare').replaceChildren(h('h1', {}, 'Nothing to compare'), h('p', {}, `${system.name} has no settings.`));
-    const pick = h('select', { 'aria-label': 'Setting', onchange: e => this.change(e.target.value, null) }, system.knobs.map(k => h('option', { value: k.name, selected: k === setting }, k.name.replaceAll('-', ' '))));
+    if (!$('compare').hasChildNodes()) $('compare').append(h('h1', {}, 'Loading the simulator …'));
+    const { opened: scenario, mistakes } = await this.#engine.ask({ open: ask }).catch(e => ({ mistakes: [{ text: e.message }] }));
+    const setting = scenario?.settings.find(s => s.name === knob) ?? scenario?.cure ?? scenario?.settings[0];
+    if (!setting) return $('compare').replaceChildren(h('h1', {}, 'Nothing to compare'), h('p', {}, mistakes?.[0].text ?? `${ask.run} has no settings.`));
+    if (!values && setting.choices?.length > 1) values = (setting.name === scenario.cure?.name ? scenario.cure : setting).choices;
+    const offered = scenario.settings.filter(s => !s.service || s.stated || s.common || s.name === setting.name);
+    const pick = h('select', { 'aria-label': 'Setting', onchange: e => this.change(e.target.value, null) }, offered.map(k => h('option', { value: k.name, selected: k.name === setting.name }, k.name.replaceAll('-', ' '))));
     const list = h('input', { 'aria-label': 'Values, separated by commas', value: values?.join(', ') ?? '', placeholder: 'values', onchange: e => this.change(setting.name, e.target.value.split(',').map(v => v.trim()).filter(Boolean)) });
     this.sum = h('p', { class: 'sum', 'aria-live': 'polite' }, 'Running the first seed …');
     this.table = h('div', { class: 'table' });
@@ -34,14 +37,13 @@ export class Compare {
     $('compare').replaceChildren(h('h1', {}, 'What does ', pick, ' cost?'), h('p', { class: 'lead' }, `${setting.help[0].toUpperCase()}${setting.help.slice(1)}. `, 'Values: ', list),
       this.sum, this.table, this.curves, h('p', { class: 'lead' }, `${scenario.shows} Every value runs with the same seeds.`));
     try {
-      const { mutant, knobs, faults, run, seed } = ask;
       const draw = result => {
         if (key !== this.#shown) return;
         this.result = result;
         if (!values) list.value = result.columns.map(c => c.value).join(', ');
         this.#draw(setting.name);
       };
-      draw(await this.#engine.ask({ compare: { ask: { run, seed, mutant, knobs, faults }, knob: setting.name, values: values ?? undefined, seeds: SEEDS } }, draw));
+      draw(await this.#engine.ask({ compare: { ask, knob: setting.name, values: values ?? undefined, seeds: SEEDS } }, draw));
     } catch (e) {
       if (key === this.#shown) this.sum.textContent = e.message;
     }

@@ -78,7 +78,23 @@ export const warm = () => { load().catch(() => {}); };
 
 /** Engine answers one request at a time. A new request ends the one before. */
 export class Engine {
-  #worker; #busy = false; #id = 0;
+  #worker; #busy = false; #id = 0; #last = Promise.resolve();
+
+  /** queue is like ask, but waits for the requests that were queued before. */
+  queue(request) {
+    const answer = this.#last.then(() => this.ask(request));
+    this.#last = answer.catch(() => {});
+    return answer;
+  }
+
+  /** stop ends the current request and those in the queue. They are never answered. */
+  stop() {
+    this.#id++;
+    this.#last = Promise.resolve();
+    if (!this.#busy) return;
+    this.#worker.terminate();
+    [this.#worker, this.#busy] = [null, false];
+  }
 
   /** ask resolves with the answer. onPart gets results that are there before the end. */
   async ask(request, onPart = () => {}) {

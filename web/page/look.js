@@ -40,7 +40,7 @@ const GAUGES = [{
     const hits = Number(f.hits), all = hits + Number(f.misses);
     return Array.from({ length: CELLS }, (_, k) => !all ? '' : k < Math.round(hits / all * CELLS) ? 'full' : 'open');
   },
-  text: f => Number(f.hits) ? `${Math.round(100 * f.hits / (Number(f.hits) + Number(f.misses)))} % hits` : '',
+  text: f => Number(f.hits) ? `${Math.round(100 * f.hits / (Number(f.hits) + Number(f.misses)))}% hits` : '',
 }, {
   fits: f => 'waiting' in f || 'busy' in f,
   legend: ['running', 'waiting'],
@@ -56,14 +56,16 @@ const gauge = fields => GAUGES.find(g => g.fits(fields));
 /** legend returns the meaning of full and open squares, or undefined if no server has any. */
 export const legend = fields => gauge(fields)?.legend;
 
-/** together returns how the servers of a service look as one. */
-export function together(states) {
-  const sum = { busy: 0, queue: 0 };
-  for (const { condition, fields } of states) {
-    for (const name of ['running', 'waiting', 'busy', 'queue', 'hits', 'misses']) if (condition !== DOWN && name in fields) sum[name] = (sum[name] ?? 0) + Number(fields[name]);
-  }
-  return { cells: gauge(sum).cells(sum), text: gauge(sum).text(sum) };
+/** hitRate returns the share of reads that some caches have answered in the second before a time, as a text. */
+export function hitRate(record, nodes, t) {
+  const list = nodes.map(i => recent(record.node(i, t), record.node(i, t - 1e6))).filter(s => s.condition !== DOWN && 'hits' in s.fields);
+  const sum = name => list.reduce((n, s) => n + Number(s.fields[name]), 0), all = { hits: sum('hits'), misses: sum('misses') };
+  return gauge(all).text(all);
 }
+
+/** plain writes the first fields that have no picture. A field that is true stands alone, and one that is false is left out. */
+const plain = fields => Object.entries(fields).filter(([name, value]) => name !== 'role' && !EPOCHS.includes(name) && value !== 'false' && value !== '')
+  .slice(0, 2).map(([name, value]) => value === 'true' ? name : `${name} ${value}`).join(', ');
 
 /** recent returns a state with the hits and misses since an earlier one. */
 export function recent(state, before) {
@@ -83,6 +85,6 @@ export function look(state, all) {
     below: condition === DOWN || !name ? '' : `${name} ${f[name]}`,
     says: { down: 'crashed', paused: 'paused', deposed: 'believes it leads', candidate: 'candidate', leader: role }[kind] ?? '',
     cells: condition === DOWN ? all.some(s => gauge(s.fields)) && Array(CELLS).fill('') : g?.cells(f, all),
-    text: condition === DOWN ? '' : g ? g.text?.(f) ?? '' : Object.entries(f).filter(([name]) => name !== 'role' && !EPOCHS.includes(name)).slice(0, 2).map(p => p.join(' ')).join(', '),
+    text: condition === DOWN ? '' : g ? g.text?.(f) ?? '' : plain(f),
   };
 }

@@ -28,7 +28,7 @@ export class Record {
     this.shapes.push(...part.shapes ?? []);
     for (const row of part.states ?? []) this.states[row[1]].push(row);
     for (const list of ['links', 'traffic', 'messages', 'ops']) for (const row of part[list] ?? []) this[list].push(row);
-    this.to = part.to;
+    this.to = Math.max(this.to, part.to);
   }
 
   /** finish sorts in the scenes, which come last. */
@@ -38,8 +38,16 @@ export class Record {
     this.stale = new Set(end.stale);
   }
 
+  /** freeze sets what is exactly true at one moment, which need not lie in a scene: see tray.js. */
+  freeze({ at_ns, states, pending }) {
+    const at = at_ns / 1000;
+    const way = m => m.held || m.lost || !m.due ? 0.5 : Math.min(0.8, Math.max(0.2, (at - m.sent) / (m.due - m.sent)));
+    this.frozen = { at, states, flying: pending.map(m => [at - way(m) * 1000, at + (1 - way(m)) * 1000, m.from, m.to, true, m.held ? 'held' : m.lost ? 'lost' : m.name]) };
+  }
+
   /** node returns what a server showed at a time: its condition and its fields. */
   node(i, t) {
+    if (t === this.frozen?.at && this.frozen.states[i]) return this.frozen.states[i];
     const rows = this.states[i], row = rows[after(rows, t) - 1];
     if (!row) return { condition: 0, fields: {} };
     return row.state ??= { condition: row[2], fields: Object.fromEntries(this.shapes[row[3]].map((name, k) => [name, row[4 + k]])) };
@@ -57,6 +65,7 @@ export class Record {
 
   /** flying returns the messages of a scene that can be seen at a time. Lost ones stay for a moment. */
   flying(t, linger) {
+    if (t === this.frozen?.at) return this.frozen.flying;
     return this.messages.filter(([sent, ended, , , arrived]) => sent <= t && (ended < 0 || ended + (arrived ? 0 : linger) >= t));
   }
 

@@ -2,9 +2,9 @@
 // @ts-nocheck
 import { $, h, visible } from './dom.js';
 import { Engine } from './engine.js';
-import { find, format, listed, same, sound } from './link.js';
+import { find, format, same, sound } from './link.js';
+import { fields, words } from './settings.js';
 
-const words = name => name.replaceAll('-', ' ');
 const title = name => words(name)[0].toUpperCase() + words(name).slice(1);
 
 /** options returns the options of a select. */
@@ -19,16 +19,22 @@ export class Story {
 
   /** show writes everything that is known before the run. */
   show(ask) {
+    const other = ask.run !== this.ask?.run, [system, name = ''] = ask.run.split('/');
     this.ask = ask;
-    const { system, scenario } = find(this.catalog, ask.run);
-    const pick = h('select', { 'aria-label': 'Scenario', onchange: e => this.change({ run: e.target.value, seed: find(this.catalog, e.target.value).scenario.seed ?? '1' }) },
-      this.catalog.systems.map(s => h('optgroup', { label: s.name }, options(listed(s, ask.run).map(x => [x.name, title(x.name.split('/')[1])]), ask.run))));
-    $('title').replaceChildren(this.alone ? title(scenario.name.split('/')[1]) : pick);
-    $('shows').textContent = visible(scenario.shows ?? '');
-    $('settings').replaceChildren(...this.alone ? this.#fixed() : this.#settings(system, scenario));
-    $('changes').replaceChildren(...(ask.faults ?? []).map((fault, i) => h('li', {}, `Your change: ${fault}. `,
-      !this.alone && h('button', { onclick: () => this.change({ ...ask, faults: ask.faults.filter((_, k) => k !== i) }) }, 'Undo') || null)));
+    const all = '#/gallery?' + new URLSearchParams({ search: system + '/' });
+    $('title').replaceChildren(this.alone ? h('span', {}, system) : h('a', { href: all, title: `All scenarios of ${system}` }, system), ' ', visible(name && title(name)));
+    if (other) {
+      $('shows').textContent = visible(find(this.catalog, ask.run)?.scenario.shows ?? '');
+      for (const id of ['settings', 'sentences', 'further', 'whole']) $(id).replaceChildren();
+    }
+    $('changes').replaceChildren(...(ask.faults ?? []).map((fault, i) => this.#change(fault, { faults: ask.faults.filter((_, k) => k !== i) })),
+      ...Object.entries(this.alone ? {} : ask.knobs ?? {}).map(([name, value], i, all) => this.#change(`${name} = ${value}`, { knobs: all.length > 1 ? Object.fromEntries(all.toSpliced(i, 1)) : undefined })));
     this.#odds();
+  }
+
+  /** #change lists a change. Without it, the ask has the fields of without. */
+  #change(text, without) {
+    return h('li', {}, `Your change: ${text}. `, this.alone ? null : h('button', { onclick: () => this.change({ ...this.ask, ...without }) }, 'Undo'));
   }
 
   /** #fixed describes a run that cannot be changed here, because the page has no simulator. */
@@ -37,37 +43,33 @@ export class Story {
     return [`Seed ${seed}`, mutant && `with the injected bug ${mutant}`, ...Object.entries(knobs).map(k => k.join(' = '))].filter(Boolean).join(', ') + '.';
   }
 
-  #settings(system, scenario) {
+  #settings(scenario) {
     const { ask } = this, set = more => this.change({ ...ask, ...more }), seed = BigInt(ask.seed);
     const parts = [h('span', { class: 'nowrap' }, 'Seed ', h('button', { 'aria-label': 'Previous seed', disabled: seed === 0n, onclick: () => set({ seed: String(seed - 1n) }) }, '−'),
       h('output', {}, ask.seed), h('button', { 'aria-label': 'Next seed', onclick: () => set({ seed: String(seed + 1n) }) }, '+'))];
-    if (system.mutants.length) {
+    if (scenario.mutants.length) {
       parts.push(h('label', {}, 'Injected bug ', h('select', { onchange: e => set({ mutant: e.target.value || undefined }) },
-        options([['', scenario.mutant ? words(scenario.mutant) : 'none'], ...scenario.mutant ? [['none', 'none']] : [], ...system.mutants.map(m => [m.name, words(m.name)])], ask.mutant ?? ''))));
+        options([['', scenario.mutant ? words(scenario.mutant) : 'none'], ...scenario.mutant ? [['none', 'none']] : [], ...scenario.mutants.map(name => [name, words(name)])], ask.mutant ?? ''))));
     }
-    const given = { ...scenario.knobs, ...ask.knobs };
-    const turn = (name, value) => set({ knobs: { ...ask.knobs, [name]: value } });
-    for (const knob of system.knobs.filter(k => k.name in given)) parts.push(this.#knob(knob, given[knob.name], value => turn(knob.name, value)));
-    const others = system.knobs.filter(k => !(k.name in given));
-    if (others.length) {
-      parts.push(h('select', { class: 'more', 'aria-label': 'Change another setting', onchange: e => turn(e.target.value, system.knobs.find(k => k.name === e.target.value).default) },
-        options([['', 'more settings'], ...others.map(k => [k.name, `${words(k.name)}: ${k.help}`])], '')));
-    }
-    return parts;
-  }
-
-  #knob(knob, value, turn) {
-    const choices = knob.choices ?? (['true', 'false'].includes(knob.default) ? ['true', 'false'] : null);
-    const input = choices ? h('select', { onchange: e => turn(e.target.value) }, options(choices.map(c => [c, c]), value))
-      : h('input', { value, size: Math.max(4, value.length), onchange: e => turn(e.target.value.trim()) });
-    return h('label', { title: knob.help }, words(knob.name) + ' ', input);
+    return [...parts, ...fields(scenario.settings.filter(s => !s.service), { // a service has its own on its card
+      shown: s => s.stated,
+      label: s => s.label,
+      change: (name, value) => set({ knobs: { ...ask.knobs, [name]: value } }),
+    })];
   }
 
   /** story writes the sentences of a run that is over, and where to go from there. */
-  story({ story: list, report }) {
+  story({ story: list, report, text, view: { opened } }) {
     this.list = list;
-    const { system } = find(this.catalog, this.ask.run), next = !this.alone && report.outcome !== 'ok' && system.knobs.length > 0;
-    $('further').replaceChildren(...next ? [h('a', { class: 'go', href: format({ view: 'compare', ask: sound(this.ask) }) }, 'What does it cost to prevent this?')] : []);
+    const { cure } = opened, harmed = report.outcome !== 'ok' || report.errors?.length > 0, ways = [];
+    const focused = [...$('settings').querySelectorAll('button, select, input')].indexOf(document.activeElement);
+    $('shows').textContent = visible(opened.shows);
+    $('whole').textContent = text;
+    $('settings').replaceChildren(...this.alone ? [this.#fixed()] : this.#settings(opened));
+    $('settings').querySelectorAll('button, select, input')[focused]?.focus();
+    if (harmed && cure) ways.push(['What does it cost to prevent this?', format({ view: 'compare', ask: sound(this.ask), more: { compare: `${cure.name}=${cure.choices.join(',')}` } })]);
+    ways.push(['Edit this scenario', format({ view: 'bench', ask: this.ask })]);
+    $('further').replaceChildren(...this.alone ? [] : ways.map(([text, href]) => h('a', { class: 'go', href }, text)));
     $('sentences').replaceChildren(...list.map((s, i) => h('li', { class: s.kind },
       h('button', { onclick: () => this.tell(i) }, h('time', {}, (s.at / 1e6).toFixed(2)), h('span', {}, h('b', {}, s.text), s.why && h('i', {}, s.why))))));
   }

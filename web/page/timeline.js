@@ -1,8 +1,10 @@
-// The time line: answers per second, faults, sentences, and the moment on display.
+// The time line: faults, sentences, and the moment on display. It is the axis of the charts.
 // @ts-nocheck
 import { svg, took } from './dom.js';
+import { widthOf } from './labels.js';
+import { shortened } from './numbers.js';
 
-const HEIGHT = 92, BASE = 62, TOP = 14;
+const HEIGHT = 50, BASE = 24, TOP = 16;
 
 /** perSecond returns the answers per second around each interval of a run. */
 export const perSecond = end => end.answers.map((_, i) => {
@@ -24,6 +26,14 @@ export class Timeline {
     const move = e => { if (e.buttons && this.end) onSeek(this.#time(e.clientX)); };
     box.addEventListener('pointerdown', e => { box.setPointerCapture(e.pointerId); move(e); });
     box.addEventListener('pointermove', move);
+    box.addEventListener('keydown', e => {
+      const step = (this.to - this.from) / 100;
+      const t = { ArrowRight: this.now + step, ArrowLeft: this.now - step, PageUp: this.now + 10 * step, PageDown: this.now - 10 * step, Home: this.from, End: this.to }[e.key];
+      if (t == null || !this.end || e.altKey || e.metaKey) return;
+      e.preventDefault();
+      e.stopPropagation();
+      onSeek(Math.min(this.to, Math.max(this.from, t)));
+    });
     new ResizeObserver(() => this.show()).observe(box);
   }
 
@@ -37,7 +47,7 @@ export class Timeline {
   /** hide veils what has not been seen yet. */
   hide(on) {
     this.seen = 0;
-    this.box.classList.toggle('veiled', on);
+    this.box.parentElement.classList.toggle('veiled', on);
   }
 
   /** show draws a run that is over. */
@@ -52,29 +62,20 @@ export class Timeline {
     for (const f of end.faults) {
       if (f.to < from || f.from > to) continue;
       const x = this.#x(Math.max(f.from, from)), w = Math.max(2, this.#x(Math.min(f.to, to)) - x);
-      parts.push(svg('rect', { class: 'fault', x, y: TOP, width: w, height: BASE - TOP }), svg('line', { class: 'fault', x1: x, x2: x + w, y1: TOP, y2: TOP }));
-      const room = Math.floor((width - x - 6) / 6.3);
-      if (x < free || room < 8) continue;
-      const text = f.text.length > Math.min(room, 44) ? f.text.slice(0, Math.min(room, 44) - 1) + '…' : f.text;
-      parts.push(svg('text', { class: 'fault', x: x + 4, y: TOP - 4 }, text));
-      free = x + 14 + text.length * 6.3;
+      parts.push(svg('line', { class: 'fault', x1: x, x2: x + w, y1: TOP, y2: TOP }));
+      const text = shortened(f.text, Math.min(44, Math.floor(width / 8))), long = widthOf(text, 12), left = Math.min(x, width - long);
+      if (left < free) continue;
+      parts.push(svg('text', { class: 'fault', x: left, y: TOP - 4 }, text));
+      free = left + long + 12;
     }
-    const list = perSecond(end), most = Math.max(...list, 1) * 1.15;
-    const points = list.map((v, i) => [this.#x((i + 0.5) * end.every), BASE - v / most * (BASE - TOP)]).filter(([x]) => x >= 0 && x <= width).map(p => p.map(v => v.toFixed(1)).join(' '));
-    if (points.length) parts.push(svg('path', { class: 'area', d: `M0 ${BASE}L${points.join('L')}L${width} ${BASE}z` }), svg('path', { class: 'rate', d: 'M' + points.join('L') }));
     parts.push(svg('line', { class: 'axis', x1: 0, x2: width, y1: BASE, y2: BASE }));
-    for (const t of ticks(from, to, width / 60)) if (this.#x(t) < width - 14) parts.push(svg('text', { class: 'tick', x: Math.max(8, this.#x(t)), y: HEIGHT - 6 }, took(t).replace('0 µs', '0')));
-    const stale = end.stale.filter(t => t >= from && t <= to);
-    if (stale.length) {
-      parts.push(svg('path', { class: 'stale', d: stale.map(t => `M${this.#x(t).toFixed(1)} ${BASE - 15}v8`).join('') }));
-      parts.push(svg('text', { class: 'fault', x: Math.min(this.#x(stale.at(-1)) + 6, width - 66), y: BASE - 7 }, 'stale reads'));
-    }
+    for (const t of ticks(from, to, width / 64)) if (this.#x(t) < width - 20) parts.push(svg('text', { class: 'tick', x: this.#x(t), y: HEIGHT - 6 }, t < 1e6 ? took(t).replace('0 µs', '0') : `${t / 1e6} s`));
     for (const s of end.story) {
       const x = Math.min(this.#x(s.at), width);
       parts.push(s.kind === 'fault' || s.kind === 'failure' ? svg('path', { class: 'mark ' + s.kind, d: `M${x} ${BASE - 5}l5 5l-5 5l-5 -5z` }) : svg('circle', { class: 'mark ' + s.kind, cx: x, cy: BASE, r: 4 }));
     }
     this.veil = svg('rect', { class: 'veil', y: 0, height: BASE + 7, x: -6, width: width + 12 });
-    this.head = svg('g', { class: 'head' }, svg('line', { y1: 2, y2: BASE + 8 }), svg('circle', { cy: BASE, r: 6 }));
+    this.head = svg('g', { class: 'head' }, svg('line', { y1: TOP, y2: BASE + 8 }), svg('circle', { cy: BASE, r: 6 }));
     this.root.replaceChildren(...parts, this.veil, this.head);
     this.at(this.now ?? from);
   }
