@@ -110,6 +110,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
 	{"internal/locate", "go.yaml.in/yaml/v3", "it changes the path of a program in a scenario file"},
 	{"internal/textfile/yamlfile", "go.yaml.in/yaml/v3", "it parses YAML for all readers"},
+	{"internal/textfile/yamledit", "go.yaml.in/yaml/v3", "it checks its edits against the parsed file"},
 	{"internal/vet", "golang.org/x/tools", "orrery vet runs as a tool of go vet"},
 	{"internal/sweep", "github.com/nats-io", "machines share the seeds of a sweep through NATS"},
 	{"internal/steady", "pgregory.net/rapid", "it sets a flag of rapid"},
