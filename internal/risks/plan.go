@@ -25,6 +25,7 @@ var kinds = []string{"dead", "one-dead", "slow", "failing", "load"}
 type graph struct {
 	calls    []call                     // the caller "" is a user
 	replicas map[string]map[string]bool // the nodes of each service that got a call from outside it
+	arePods  bool                       // Kubernetes restarts them
 }
 
 type call struct{ from, to string }
@@ -53,6 +54,7 @@ func (g *graph) watch(r *scenarios.Run) {
 			g.replicas[c.to] = map[string]bool{}
 		}
 		g.replicas[c.to][e.Peer] = true
+		g.arePods = g.arePods || r.World.Lookup(e.Peer).Supervised()
 	}))
 }
 
@@ -97,7 +99,11 @@ func (g *graph) experiments(services []string) (list []experiment) {
 			continue
 		}
 		add := func(kind, action string) { list = append(list, experiment{name, name, kind, action}) }
-		add("dead", "crash "+name)
+		if g.arePods { // after a crash, they would be back at once
+			add("dead", "disable "+name)
+		} else {
+			add("dead", "crash "+name)
+		}
 		if len(g.replicas[name]) > 1 {
 			add("one-dead", "crash random 1 of "+name)
 		}

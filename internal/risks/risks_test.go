@@ -71,6 +71,13 @@ func TestHarmIsTheShareOfUsers(t *testing.T) {
 	}
 }
 
+func TestDeadPodsStayDead(t *testing.T) {
+	const pods = "scenario: pods\nusers: {web.page: 5/s}\nkubernetes: {machines: 1}\nservices: {web: {page: [1ms]}}"
+	if got := rank(t, search(t, pods, "dead")).Risks[0]; got.Fault != "disable web" || got.Harm < 9*time.Second {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestRetryStormOutlastsItsFault(t *testing.T) {
 	const storm = `scenario: storm
 users: {db.read: 60/s}
