@@ -14,7 +14,8 @@ import (
 
 type autoscalerSpec struct {
 	Target struct {
-		Name, Kind string
+		Name       string
+		Kind       noEffect // the workloads of a namespace have different names here
 		APIVersion noEffect `yaml:"apiVersion"`
 	} `yaml:"scaleTargetRef"`
 	Least    *int `yaml:"minReplicas"`

@@ -63,6 +63,8 @@ type podSpec struct {
 	Links    noEffect `yaml:"enableServiceLinks"`
 }
 
+var isObjectName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`)
+
 // workload reads an object that runs containers.
 func (d *draft) workload(o *object, n *yaml.Node) error {
 	template := yamlfile.Field(yamlfile.Field(n, "spec"), "template")
@@ -83,6 +85,9 @@ func (d *draft) workload(o *object, n *yaml.Node) error {
 	}
 	d.kubernetes = true
 	name := d.claim(serviceName(o.Metadata.Name), o.Metadata.Namespace)
+	if !isObjectName.MatchString(o.Metadata.Name) {
+		d.leave(n.Line, "that Kubernetes refuses the name of this %s: here it is called %s", o.Kind, name)
+	}
 	var names, images []string
 	for _, c := range outline.Spec.Containers {
 		names, images = append(names, c.Name), append(images, c.Image)

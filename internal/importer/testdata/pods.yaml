@@ -100,7 +100,7 @@ spec: {containers: [{name: cache, image: "redis:7", livenessProbe: {tcpSocket: {
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: browser, namespace: shop}
+metadata: {name: Browser, namespace: shop}
 spec: {replicas: 0, template: {spec: {containers: [{name: browser, image: redis-commander}]}}}
 ---
 apiVersion: batch/v1
