@@ -271,7 +271,7 @@ func (i *Impairment) startWorkers() {
 // NothingDone reports whether a call that failed with this error was certainly not
 // executed, so a retry cannot execute it twice.
 func NothingDone(err error) bool {
-	for _, e := range []error{ErrRefused, ErrUnavailable, ErrNoSuchHost} {
+	for _, e := range []error{ErrRefused, ErrUnavailable, ErrNoSuchHost, ErrUnreachable} {
 		if errors.Is(err, e) {
 			return true
 		}

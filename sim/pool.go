@@ -29,6 +29,8 @@ type pool struct {
 	incarnation uint32    // of the peer, to which the idle connections lead
 	usedAt      int64     // when a call returned the latest of them
 	waiting     []pending // requests that need a connection
+
+	connecting map[*Proc]answerLimit // those of these calls whose timeout changes with the connection
 }
 
 // pool returns the pool for an address. Most nodes call one address many times in a row.
@@ -48,11 +50,13 @@ func (n *Node) pool(to address) *pool {
 	return c
 }
 
+func (c *pool) hasIdle(w *World) bool { return c.idle > 0 && w.now-c.usedAt < int64(idleTimeout) }
+
 // request sends the request of a call, now or when there is a connection for it.
 func (c *pool) request(p *Proc, body any) {
 	w := p.w
 	p.pool, p.connection = c, 0
-	if c.idle > 0 && w.now-c.usedAt < int64(idleTimeout) {
+	if c.hasIdle(w) {
 		c.idle--
 		p.connection = c.incarnation
 		w.post(c.node, c.to, flagStream, p.calling, body)
@@ -150,6 +154,7 @@ func (c *pool) put(w *World, incarnation uint32) {
 	if len(c.waiting) != 0 {
 		e := c.remove(c.waiting[0].arg)
 		w.procs[e.arg%mostProc].connection = incarnation
+		c.connected(w, w.procs[e.arg%mostProc])
 		e.incarnation = incarnation
 		w.transmit(w.route(c.node, w.nodes[c.to.node]), e, 0)
 		return
