@@ -1,6 +1,8 @@
 package app
 
 import (
+	"cmp"
+	"errors"
 	"math"
 	"strconv"
 	"time"
@@ -23,21 +25,24 @@ const reserve = 10 // retries that a caller may make at once
 type caller struct {
 	*run
 	*deployed
-	rand     *sim.Rand
-	pool     *pool
-	view     *kube.View        // with Kubernetes: what the machine knows of the replicas
-	breakers []*policy.Breaker // by replica: each its own, or all the same
-	throttle *policy.Throttle  // nil without one
-	gate     *policy.Gate      // its connections, or nil if there is no limit
-	stranger bool              // it has no certificate
-	retry    kit.Retry
-	budget   *policy.Budget
+	*settings // of the service, as they hold for this caller
+	proxy     proxy
+	rand      *sim.Rand
+	pool      *pool
+	view      *kube.View        // with Kubernetes: what the machine knows of the replicas
+	breakers  []*policy.Breaker // by replica: each its own, or all the same
+	throttle  *policy.Throttle  // nil without one
+	gate      *policy.Gate      // its connections, or nil if there is no limit
+	stranger  bool              // it has no certificate
+	budget    *policy.Budget
+
+	calling, retrying int // calls in progress, and those of them that retry
 
 	// Only the former systems change these:
 	reserve      int
 	bound        float64 // of the load with hash, for the check
 	probeTimeout time.Duration
-	backoff      func(p *sim.Proc, try int, deadline time.Duration) bool // replaces retry
+	backoff      func(p *sim.Proc, try int, deadline time.Duration) bool // replaces the pause before a retry
 
 	// For the checks:
 	home     string // its machine, since the last restart
@@ -51,43 +56,49 @@ type caller struct {
 }
 
 // to returns the client for the service of a request.
-func (c callers) to(p *sim.Proc, r *run, q *request) *caller {
+func (c callers) to(p *sim.Proc, r *run, q *request) *caller { return c.through(p, r, q, noProxy) }
+
+// through is like to, on a machine whose calls a proxy makes.
+func (c callers) through(p *sim.Proc, r *run, q *request, by proxy) *caller {
 	at := &c[q.index]
 	if *at == nil {
-		*at = newCaller(p, r, r.services[q.index])
+		*at = newCaller(p, r, r.services[q.index], by)
 	}
 	return *at
 }
 
-func newCaller(p *sim.Proc, r *run, s *deployed) *caller {
+func newCaller(p *sim.Proc, r *run, s *deployed, by proxy) *caller {
 	boot := strconv.Itoa(p.Node().Incarnation()) // the IDs of requests must not repeat after a restart
-	c := &caller{run: r, deployed: s, rand: p.Rand("call " + s.name + " boot " + boot)}
+	c := &caller{run: r, deployed: s, settings: r.approaches.calls[approach{s, by, nil}], proxy: by}
+	c.rand = p.Rand("call " + s.name + " boot " + boot)
 	if s.store != nil {
 		return c
 	}
-	c.pool = newPool(s.names, s.Weights, s.Balance, c.rand)
+	c.pool = newPool(s.names, c.Weights, c.Balance, c.rand)
 	if r.kube != nil {
 		c.view = r.kube.ViewOf(p.Node().Name())
 	}
-	c.pool.panicBelow, c.pool.mutants = float64(s.Panic), r.mutants
-	if s.Outlier > 0 {
-		c.pool.ejection = ejectAfter(s.Outlier)
-		c.pool.base, c.pool.interval = s.EjectFor, min(c.pool.interval, s.EjectFor)
+	c.pool.panicBelow, c.pool.mutants = float64(c.Panic), r.mutants
+	if c.Outlier > 0 && by != nginx {
+		c.pool.ejection = ejectAfter(c.Outlier)
+		c.pool.base, c.pool.interval = c.EjectFor, min(c.EjectEvery, c.EjectFor)
+		c.pool.share, c.pool.strict = float64(c.EjectMost), !c.EjectOne
 	}
 	c.home, c.born = p.Node().Name()+" "+boot, p.World().Now()
 	r.watch.callers = append(r.watch.callers, c)
-	const longest = time.Second
-	c.retry = kit.Retry{Backoff: s.Backoff, Max: longest, FullJitter: true}
-	if s.Budget > 0 {
-		c.budget = &policy.Budget{Share: float64(s.Budget), Reserve: reserve}
+	if c.Budget > 0 {
+		c.budget = &policy.Budget{Share: float64(c.Budget), Reserve: reserve}
 	}
-	if s.Throttle > 0 {
-		c.throttle = policy.NewThrottle(s.Throttle)
+	if c.Throttle > 0 {
+		c.throttle = policy.NewThrottle(c.Throttle)
 	}
-	if s.Connections != unlimited {
-		c.gate = &policy.Gate{Concurrency: int(s.Connections), Queue: int(s.Pending)}
+	if c.Connections != unlimited {
+		c.gate = &policy.Gate{Concurrency: int(c.Connections), Queue: int(c.Pending)}
 	}
-	c.reserve, c.bound, c.probeTimeout = reserve, hashBound, s.Probe/2
+	c.reserve, c.bound, c.probeTimeout = reserve, hashBound, cmp.Or(c.ProbeTimeout, c.Probe/2)
+	if by != noProxy {
+		c.becomeProxy()
+	}
 	if s.former.tune != nil {
 		s.former.tune(c)
 	}
@@ -105,6 +116,7 @@ func (c *caller) watchReplicas(p *sim.Proc) {
 		}
 		c.breakers, c.picked = append(c.breakers, b), append(c.picked, 0)
 		if c.Probe > 0 {
+			to.fall, to.rise = cmp.Or(to.fall, c.ProbeFails), cmp.Or(to.rise, c.ProbePasses)
 			p.Go("probe", func(p *sim.Proc) { c.probe(p, to) })
 		}
 	}
@@ -153,41 +165,82 @@ func (d deadline) orNever() time.Duration {
 
 // call asks a replica, and others if it fails, within the limits of the policies.
 func (c *caller) call(p *sim.Proc, q *request, m Call, until deadline) (checker.Value, error) {
+	return c.callOn(p, nil, q, m, until)
+}
+
+// callOn is like call, with the settings of a route, which can be nil.
+func (c *caller) callOn(p *sim.Proc, on *route, q *request, m Call, until deadline) (checker.Value, error) {
 	if c.store != nil {
 		return c.ask(p, m, until)
 	}
 	began := p.World().Now()
-	value, err := c.tries(p, q, m, until)
+	value, err := c.tries(p, q, m, c.terms(p, on, until))
 	c.report(p, "", began, err)
 	return value, err
 }
 
+// terms are the limits of one call.
+type terms struct {
+	*settings // of its route
+	until     deadline
+	began     time.Duration
+}
+
+func (c *caller) terms(p *sim.Proc, on *route, until deadline) terms {
+	if on == nil {
+		return terms{c.settings, until, p.Elapsed()}
+	}
+	return terms{c.approaches.calls[approach{c.deployed, c.proxy, on}], until, p.Elapsed()}
+}
+
 // tries sends the tries of a call to a service that is no store.
-func (c *caller) tries(p *sim.Proc, q *request, m Call, until deadline) (checker.Value, error) {
-	if own := p.Elapsed() + c.Deadline; c.Deadline > 0 {
-		if until.sent = true; until.at == 0 || own < until.at {
-			until.at = own
-		}
+func (c *caller) tries(p *sim.Proc, q *request, m Call, how terms) (checker.Value, error) {
+	if own := how.began + how.Deadline; how.Deadline > 0 {
+		how.until.sent = how.until.sent || c.proxy == noProxy // a proxy keeps its deadline to itself
+		how.until.at = min(own, how.until.orNever())
 	}
 	m.ID = c.rand.Uint64()
-	retry := c.retry
+	retry := kit.Retry{Backoff: how.Backoff, Max: c.proxy.longestPause(how.Backoff), FullJitter: true}
 	retry.Begin()
 	c.budget.Earn()
 	c.watch.asks(p, c)
-	unsure := false // an earlier try may have had an effect
+	retrying := 0 // 1 after the first try
+	c.calling++
+	defer func() { c.calling, c.retrying = c.calling-1, c.retrying-retrying }()
+	unsafe := false // an earlier try may have had an effect that must not be repeated
 	var tried []*endpoint
 	for try := 1; ; try++ {
-		value, err := c.try(p, q, &m, until, &tried)
-		if err == nil || err == ErrBroken || err == ErrThrottled {
+		earlier := len(tried)
+		value, err := c.try(p, q, &m, how, &tried)
+		unsafe = unsafe || err != nil && q.once && !c.proxy.repeats(err) && !c.RetriesOnce
+		again := err != nil && !unsafe && c.wantsRetry(p, how, try, err)
+		if c.proxy == nginx && len(tried) > earlier {
+			c.freePeer(tried[earlier], p.Elapsed(), err, again)
+			c.watch.notices(p, tried[earlier])
+		}
+		if !again || !c.ParallelRetries.allows(c.retrying-retrying, c.calling-1) || !c.budget.Spend() {
 			return value, err
 		}
-		unsure = unsure || !nothingDone(err)
-		if try == c.Tries || q.once && unsure && !c.RetriesOnce || !c.budget.Spend() || !c.pause(p, &retry, try, until) {
+		c.retrying, retrying = c.retrying+1-retrying, 1
+		if !c.pause(p, &retry, try, how.until) {
 			return value, err
 		}
 		c.stats.Retries++
 		c.watch.retried(p, c)
 	}
+}
+
+// wantsRetry reports whether the settings of a call ask for another try after an error.
+func (c *caller) wantsRetry(p *sim.Proc, how terms, try int, err error) bool {
+	switch {
+	case try >= how.Tries, errors.Is(err, ErrBroken), errors.Is(err, ErrThrottled):
+		return false
+	case c.proxy != noProxy && errors.Is(err, ErrNoReplica), c.proxy == nginx && try >= c.pool.present():
+		return false
+	case how.RetryFor > 0 && p.Elapsed()-how.began >= how.RetryFor:
+		return false
+	}
+	return how.RetryOn.has(kindOf(err))
 }
 
 // pause waits after a failed try. It returns false if no time is left for another.
@@ -200,9 +253,13 @@ func (c *caller) pause(p *sim.Proc, retry *kit.Retry, try int, until deadline) b
 
 // choose selects a replica, if possible none that was tried, and counts a request there. It returns nil if there is none.
 func (c *caller) choose(p *sim.Proc, key string, tried []*endpoint) *endpoint {
-	to := c.pool.choose(key, p.Elapsed(), tried...)
-	if to == nil {
+	var to *endpoint
+	if c.proxy == nginx {
+		to = c.choosePeer(key, p.Elapsed(), tried)
+	} else if to = c.pool.choose(key, p.Elapsed(), tried...); to == nil {
 		c.watch.gives(p, c)
+	}
+	if to == nil {
 		return nil
 	}
 	c.watch.chooses(p, c, to, len(tried) > 0)
@@ -211,7 +268,7 @@ func (c *caller) choose(p *sim.Proc, key string, tried []*endpoint) *endpoint {
 }
 
 // try asks one replica, or two if the first is slow to answer.
-func (c *caller) try(p *sim.Proc, q *request, m *Call, until deadline, tried *[]*endpoint) (checker.Value, error) {
+func (c *caller) try(p *sim.Proc, q *request, m *Call, how terms, tried *[]*endpoint) (checker.Value, error) {
 	if c.throttle != nil && !c.throttle.Allow(p.Elapsed(), c.rand) {
 		c.stats.Throttled++
 		return checker.Nil, ErrThrottled
@@ -222,11 +279,16 @@ func (c *caller) try(p *sim.Proc, q *request, m *Call, until deadline, tried *[]
 			return checker.Nil, ErrBroken
 		}
 		defer c.gate.Leave()
+		if c.proxy != noProxy && p.Elapsed() >= how.until.orNever() { // which is no fault of a replica
+			return checker.Nil, sim.ErrTimeout
+		}
 	}
-	if c.view != nil && c.pool.follow(c.names, c.view.Endpoints[c.name]) {
-		c.watchReplicas(p)
+	c.follow(p)
+	avoid := *tried
+	if how.RetryAt == "any" {
+		avoid = nil
 	}
-	to := c.choose(p, m.Key, *tried)
+	to := c.choose(p, m.Key, avoid)
 	if to == nil {
 		return checker.Nil, ErrNoReplica
 	}
@@ -236,11 +298,18 @@ func (c *caller) try(p *sim.Proc, q *request, m *Call, until deadline, tried *[]
 	if c.Hedge > 0 && !q.once {
 		ask = c.hedged
 	}
-	return ask(p, *m, to, until)
+	return ask(p, *m, to, how)
+}
+
+// follow learns from Kubernetes which replicas there are.
+func (c *caller) follow(p *sim.Proc) {
+	if c.view != nil && c.pool.follow(c.names, c.view.Endpoints[c.name]) {
+		c.watchReplicas(p)
+	}
 }
 
 // one asks a certain replica. The request already counts as outstanding there.
-func (c *caller) one(p *sim.Proc, m Call, to *endpoint, until deadline) (checker.Value, error) {
+func (c *caller) one(p *sim.Proc, m Call, to *endpoint, how terms) (checker.Value, error) {
 	began, breaker := p.Elapsed(), c.breakers[to.number]
 	if !breaker.Allow(began) {
 		c.stats.Broken++
@@ -249,13 +318,15 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, until deadline) (checker
 		return checker.Nil, ErrBroken
 	}
 	c.watch.passes(p, c, breaker)
-	if until.sent {
-		m.Left = max(1, until.at-began)
+	if how.until.sent {
+		m.Left = max(1, how.until.at-began)
 	}
 	sent := p.World().Now()
-	answer, err := c.send(p, to, m, until.limit(c.Timeout, began))
+	answer, err := c.send(p, to, m, sim.CallLimits{
+		Connect: how.ConnectTimeout, Answer: how.Timeout, Total: how.until.limit(math.MaxInt64/4, began), NewConnection: !c.Keepalive,
+	})
 	c.report(p, to.name, sent, err)
-	c.pool.done(to, began, p.Elapsed(), judge(err))
+	c.pool.done(to, began, p.Elapsed(), c.outcome(err))
 	c.watch.hears(p, to)
 	was := breaker.State
 	breaker.Record(began, p.Elapsed(), c.blames(err))
@@ -278,7 +349,7 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, until deadline) (checker
 
 // hedged also asks a second replica if the first does not answer in time, and returns the first answer
 // (J. Dean and L. Barroso, "The Tail at Scale", CACM 56(2), 2013).
-func (c *caller) hedged(p *sim.Proc, m Call, first *endpoint, until deadline) (checker.Value, error) {
+func (c *caller) hedged(p *sim.Proc, m Call, first *endpoint, how terms) (checker.Value, error) {
 	type result struct {
 		try   int
 		value checker.Value
@@ -287,7 +358,7 @@ func (c *caller) hedged(p *sim.Proc, m Call, first *endpoint, until deadline) (c
 	results := sim.NewChan[result](2)
 	ask := func(to *endpoint, m Call) {
 		p.Go("try", func(p *sim.Proc) {
-			value, err := c.one(p, m, to, until)
+			value, err := c.one(p, m, to, how)
 			results.Send(p, result{m.Try, value, err})
 		})
 	}
@@ -334,6 +405,9 @@ func (c *caller) probe(p *sim.Proc, to *endpoint) {
 		began := p.Elapsed()
 		answer, err := sim.Call[Answer](p, to.name, Probe{}, c.probeTimeout)
 		to.probed(err == nil)
+		if c.proxy.isEnvoy() && kindOf(err).status() != 0 { // health_check.proto, unhealthy_threshold
+			to.down = true
+		}
 		if answer.Draining {
 			c.drains(p, to)
 		}
@@ -342,24 +416,30 @@ func (c *caller) probe(p *sim.Proc, to *endpoint) {
 }
 
 // drains stops sending requests to a replica that is about to stop. By the time it gets requests again,
-// it has probably restarted.
+// it has probably restarted. A proxy does not understand the notice.
 func (c *caller) drains(p *sim.Proc, to *endpoint) {
-	if !to.draining {
+	if !to.draining && c.proxy == noProxy {
 		to.draining, to.left = true, scenarios.Now(p, "learns that "+to.name+" is draining")
 		p.After(2*c.Drain, func(*sim.Proc) { to.draining = false })
 	}
 }
 
 // every asks all replicas at the same time.
-func (c *caller) every(p *sim.Proc, m Call, until deadline) error {
-	g := sim.NewGroup[checker.Value](p)
+func (c *caller) every(p *sim.Proc, on *route, m Call, until deadline) error {
+	g, how := sim.NewGroup[checker.Value](p), c.terms(p, on, until)
+	if c.follow(p); c.pool.present() == 0 {
+		return ErrNoReplica
+	}
 	m.ID = c.rand.Uint64()
 	for _, to := range c.pool.endpoints {
+		if to.absent {
+			continue
+		}
 		to.outstanding++
 		c.watch.sends(p, to)
 		m.Try++
 		one := m
-		g.Go("every", func(p *sim.Proc) (checker.Value, error) { return c.one(p, one, to, until) })
+		g.Go("every", func(p *sim.Proc) (checker.Value, error) { return c.one(p, one, to, how) })
 	}
 	_, err := g.All()
 	return err
@@ -369,6 +449,17 @@ func (c *caller) every(p *sim.Proc, m Call, until deadline) error {
 // caller's own fault.
 func (c *caller) blames(err error) bool {
 	return judge(err) == failed || err == ErrOverloaded || err == ErrLimited && c.LimitsBlamed
+}
+
+// outcome returns what an error says about the replica, by the setting eject-on.
+func (c *caller) outcome(err error) outcome {
+	switch {
+	case c.EjectOn.isAny():
+		return judge(err)
+	case err != nil && c.EjectOn.has(kindOf(err)):
+		return failed
+	}
+	return answered
 }
 
 // judge returns what an error says about the replica.

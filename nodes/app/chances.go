@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,19 +20,36 @@ var subjects = map[string]struct {
 	inRotation:      {"request while a replica was out of rotation", hasChoice},
 	noDeadServer:    {"request while a replica was long dead", func(s *deployed) bool { return s.Probe > 0 }},
 	counted:         {"request", nil},
-	readmission:     {"ejection that ended", func(s *deployed) bool { return s.Outlier > 0 }},
+	readmission:     {"ejection that ended", func(s *deployed) bool { return s.Outlier > 0 || s.isSetAside() }},
 	fair:            {"request before the first failure", func(s *deployed) bool { return hasChoice(s) && s.sharesEqually() }},
-	boundedLoad:     {"request while others were outstanding", func(s *deployed) bool { return s.Balance == "hash" }},
+	boundedLoad:     {"request while others were outstanding", (*deployed).hasBoundedLoad},
 	queueLimit:      {"request that filled a queue", func(s *deployed) bool { return s.store == nil && s.Queue != unlimited }},
 	losersCancelled: {"cancelled try before the first fault", func(s *deployed) bool { return s.Hedge > 0 }},
 	notOversold:     {"key that sold out", func(s *deployed) bool { return len(s.sold) > 0 }},
 	oneProbe:        {"call at an open circuit breaker", func(s *deployed) bool { return s.Breaker != trip{} }},
 	sharedLimit:     {"admitted request", func(s *deployed) bool { return s.Limit.Requests > 0 && s.LimitScope == "shared" }},
-	purged:          {"kept answer after a purge", func(s *deployed) bool { return s.Keep > 0 }},
+	purged:          {"kept answer after a purge", (*deployed).keeps},
 	zeroTrust:       {"handshake with an invalid certificate", func(s *deployed) bool { return s.TLS }},
+	trafficSplit:    {"request at a split", (*deployed).hasSplit},
+	oneAtATime:      {"request while an instance was busy", func(s *deployed) bool { return s.ColdStart.Mean() > 0 }},
 }
 
 func hasChoice(s *deployed) bool { return s.store == nil && len(s.names) > 1 && s.Balance != "shard" }
+
+// isSetAside reports whether nginx may set a replica aside.
+func (s *deployed) isSetAside() bool {
+	return s.calledBy == nginx && hasChoice(s) && slices.Max(s.MaxFails.byReplica) > 0
+}
+
+func (s *deployed) hasBoundedLoad() bool {
+	return s.Balance == "hash" && cmp.Or(s.calledBy, noProxy) == noProxy
+}
+
+func (s *deployed) keeps() bool {
+	return s.Keep > 0 || slices.ContainsFunc(s.requests, func(q *request) bool {
+		return slices.ContainsFunc(q.routes, func(on *route) bool { return on.action == actKeep })
+	})
+}
 
 // sharesEqually reports whether all replicas should get the same number of requests.
 func (s *deployed) sharesEqually() bool {
@@ -54,7 +72,7 @@ func withSubjects(checks []scenarios.Check) []scenarios.Check {
 }
 
 func anyService(has func(s *deployed) bool) func(r *scenarios.Run) bool {
-	return func(r *scenarios.Run) bool { return slices.ContainsFunc(of(r.Cluster).services, has) }
+	return func(r *scenarios.Run) bool { return slices.ContainsFunc(of(r.Cluster).asCalled(), has) }
 }
 
 // addChances adds the evidence of one store to that of all stores with the same check.

@@ -46,6 +46,9 @@ type mutants struct {
 
 	KeepsOldAnswer bool `breaks:"A17: an answer that was on its way during a purge is kept" scenario:"cdn" check:"purged" seeds:"10"`
 
+	SharesOfRest        bool `breaks:"A18: a later share of a split applies to the remaining requests" scenario:"canary" check:"traffic-split" seeds:"2"`
+	InstanceIdleAtStart bool `breaks:"A19: a new instance counts as idle during its first request" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
+
 	StaleCache        bool `breaks:"Kubernetes creates a pod again if it does not see the first one yet" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	RoundsUp          bool `breaks:"Kubernetes rounds up how many pods a rolling update may take away" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	ForgetsPod        bool `breaks:"Kubernetes replaces a pod with a stable name while the old one may still run" scenario:"stateful" check:"stable-names" seeds:"2"`
@@ -72,6 +75,8 @@ const (
 	sharedLimit     = "shared-limit"
 	zeroTrust       = "zero-trust"
 	purged          = "purged"
+	trafficSplit    = "traffic-split"
+	oneAtATime      = "one-at-a-time"
 )
 
 var checks = withSubjects([]scenarios.Check{
@@ -114,6 +119,11 @@ var checks = withSubjects([]scenarios.Check{
 	watched(sharedLimit, "replicas that share a rate limit admit no more than it allows"),
 	watched(purged, "a replica never answers with what it fetched before it was purged"),
 	watched(zeroTrust, "with tls, a replica accepts only callers with a valid certificate"),
+	{
+		Name: trafficSplit, Claim: "each alternative of a traffic split gets its share of the requests", Added: true,
+		Judge: func(r *scenarios.Run) scenarios.Result { return of(r.Cluster).judgeSplits() },
+	},
+	added(watched(oneAtATime, "an instance of a function works on one request at a time")),
 })
 
 func watched(name, claim string) scenarios.Check {
@@ -121,6 +131,11 @@ func watched(name, claim string) scenarios.Check {
 		w := &of(r.Cluster).watch
 		w.enforced = append(w.enforced, name)
 	}}
+}
+
+func added(c scenarios.Check) scenarios.Check {
+	c.Added = true
+	return c
 }
 
 // watch sees the application from outside, for the checks.
@@ -137,6 +152,7 @@ type watch struct {
 	admitted  map[string]*passed
 	taken     map[string]scenarios.Earlier // pieces of a stock
 	callers   []*caller
+	tallies   map[*branch]tally // of the alternatives
 }
 
 // pair is a machine that calls a service.
@@ -149,6 +165,7 @@ func newWatch() watch {
 	return watch{
 		calm: func() bool { return false }, paused: func() bool { return false }, begun: map[uint64]bool{}, retries: map[pair]int{}, requests: map[pair]int{},
 		cancelled: map[Cancel]scenarios.Earlier{}, probes: map[*policy.Breaker]scenarios.Earlier{}, admitted: map[string]*passed{}, taken: map[string]scenarios.Earlier{},
+		tallies: map[*branch]tally{},
 	}
 }
 
@@ -238,7 +255,9 @@ func (w *watch) chooses(p *sim.Proc, c *caller, to *endpoint, isRetry bool) {
 	}
 	died, now := c.died[to.number], p.World().Now()
 	fails := time.Duration(cmp.Or(to.fall, fall) + 1) // the probes, and the time until the first
-	longDead := func(died time.Duration) bool { return died > 0 && now-max(died, c.born) > fails*c.Probe }
+	longDead := func(died time.Duration) bool {
+		return died > 0 && now-max(died, c.born) > fails*(c.Probe+c.ProbeTimeout)
+	}
 	if avoided {
 		p.Chance(inRotation)
 	}
@@ -320,7 +339,13 @@ func (w *watch) sends(p *sim.Proc, to *endpoint) {
 
 func (w *watch) hears(p *sim.Proc, to *endpoint) {
 	to.inFlight--
-	switch to.heard = scenarios.Now(p, ""); {
+	to.heard = scenarios.Now(p, "")
+	w.notices(p, to)
+}
+
+// notices is called when a replica may have been ejected or readmitted.
+func (w *watch) notices(p *sim.Proc, to *endpoint) {
+	switch {
 	case !to.ejected:
 		if to.out.At != 0 {
 			p.Chance(readmission)
@@ -383,14 +408,15 @@ func (r *run) judgeEjections() scenarios.Result {
 // judgeShares compares the replicas of each service. Round robin is exact for each caller. Random choices
 // have a binomial spread, of which five standard deviations are allowed. Other algorithms follow the load.
 func (r *run) judgeShares() scenarios.Result {
-	judged := 0
-	for _, s := range r.services {
-		if s.store != nil || r.kube != nil || !s.sharesEqually() {
+	judged, seen := 0, map[[2]string]bool{}
+	for _, s := range r.asCalled() {
+		if s.store != nil || r.kube != nil || !s.sharesEqually() || seen[[2]string{s.name, s.Balance}] {
 			continue
 		}
+		seen[[2]string{s.name, s.Balance}] = true
 		picked, total, callers, twice := make([]int, len(s.names)), 0, 0, []any(nil)
 		for _, c := range r.watch.callers {
-			if c.deployed == s {
+			if c.service == s.service && c.Balance == s.Balance {
 				if callers++; twice == nil {
 					twice = c.twice
 				}

@@ -35,7 +35,7 @@
 //	stock.count         a call to a replica of another service
 //	every shard.search  a call to all replicas at the same time
 //	async mail.send     a call whose answer nobody waits for
-//	fail                the request fails
+//	fail                the request fails, with the status 500 or another: fail 503
 //
 // Steps can be combined:
 //
@@ -50,6 +50,21 @@
 //
 // The words critical and sheddable, in the same place, set the priority of a request and of all calls
 // that it makes. A full queue rejects sheddable requests first and critical ones last.
+//
+// # Proxies and routes
+//
+// With "proxy: nginx", "proxy: envoy" or "proxy: istio", a service makes its calls as that program does, and with its
+// defaults. A step can be a mapping with settings of its own:
+//
+//	{call: stock.count, timeout: 5s}  also connect-timeout, deadline, tries, retry-on, retry-at, retry-for and backoff
+//	{limit: 10/s, burst: 20}          rejects requests beyond a rate; also delay-after, per and zone
+//	{keep: 10m}                       keeps the answer of the later steps; also collapse and stale-on
+//
+// A call takes each setting from its step, else from the service that it calls, else from the proxy, else from defaults.
+// The settings of steps are knobs too: --knob routes.web.page.timeout=2s.
+//
+// A try fails as refused, unreachable (no connection in time), reset, timeout, or with a status. The setting retry-on
+// selects from these: "retry-on: refused timeout 503".
 //
 // # Stores
 //
@@ -112,6 +127,8 @@
 //	A15 No more pieces of a key are taken from a store than there were.
 //	A16 With tls, a replica accepts only callers with a valid certificate.
 //	A17 A replica never answers with what it fetched before it was purged.
+//	A18 Each alternative of a traffic split gets its share of the requests.
+//	A19 An instance of a serverless function works on one request at a time.
 //
 // There is an exception to A3 and A4. If fewer replicas are healthy than the panic threshold, a caller
 // ignores their health and uses all of them.

@@ -51,6 +51,8 @@ type request struct {
 	steps []step
 	key   *yaml.Node
 
+	routes []*route // of the steps that have settings
+
 	priority int // 1: critical, -1: sheddable, 0: that of the caller
 }
 
@@ -122,6 +124,7 @@ func read(fields map[string]*yaml.Node) (r *reader, open bool) {
 	open = r.readUsers(fields["users"])
 	if len(r.errors) == 0 {
 		r.validate()
+		r.refuseStoreRoutes()
 		r.findCircles()
 		r.compareTimeouts()
 	}
@@ -296,15 +299,7 @@ func (r *reader) request(s *service, key, value *yaml.Node) *request {
 		steps = steps[1:]
 	}
 	for _, n := range steps {
-		if n.Kind != yaml.ScalarNode {
-			r.fail(n, "%s: expected a step such as 5ms or stock.count", q.name)
-			continue
-		}
-		step, err := parseStep(n.Value)
-		if err != nil {
-			r.fail(n, "%s: %v", q.name, err)
-			continue
-		}
+		step := r.step(q, n)
 		q.steps = append(q.steps, step)
 		step.each(func(b *branch) {
 			if b.target != "" {
@@ -335,6 +330,11 @@ const inherited = "default"
 
 // values returns the settings of a service in a run with these knobs, or in the file.
 func (a *app) values(s *service, run scenarios.Values) scenarios.Values {
+	return a.valuesFor(s, noProxy, run)
+}
+
+// valuesFor is like values, for the calls that a proxy makes to the service.
+func (a *app) valuesFor(s *service, by proxy, run scenarios.Values) scenarios.Values {
 	v := scenarios.Values{}
 	for _, k := range serviceKnobs {
 		own, all := s.settings[k.Name], a.defaults[k.Name]
@@ -342,7 +342,7 @@ func (a *app) values(s *service, run scenarios.Values) scenarios.Values {
 			own, all = run["services."+s.name+"."+k.Name], run["defaults."+k.Name]
 		}
 		if v[k.Name] = own; own == "" || own == inherited {
-			v[k.Name] = all
+			v[k.Name] = cmp.Or(proxyDefaults[by][k.Name], all)
 		}
 	}
 	return v
@@ -483,15 +483,18 @@ func (r *reader) findCircles() {
 
 // compareTimeouts warns of calls that may last longer than their callers wait.
 func (r *reader) compareTimeouts() {
-	warned := map[[2]*service]bool{}
+	warned, patiences := map[[2]*service]bool{}, r.patiences()
 	for _, c := range r.calls {
 		caller, callee := c.by.service, c.call.service
-		patience := kit.Settings[settings](r.values(caller, nil)).Timeout
+		by, patience := r.proxyOf(caller), patiences[caller]
 		longest, why := time.Duration(0), ""
 		if callee.store != nil {
 			longest = kit.Settings[storeSettings](callee.settings).Timeout
 		} else {
-			s := kit.Settings[settings](r.values(callee, nil))
+			s := r.calledWith(callee, by, c.route, nil)
+			if by == nginx {
+				s.Tries = min(s.Tries, s.Replicas)
+			}
 			if longest = time.Duration(s.Tries) * s.Timeout; s.Tries > 1 {
 				why = fmt.Sprintf(" (%d tries of %v)", s.Tries, s.Timeout)
 			}
@@ -499,10 +502,14 @@ func (r *reader) compareTimeouts() {
 				longest, why = s.Deadline, " (its deadline)"
 			}
 		}
-		if pair := [2]*service{caller, callee}; c.action != actAsync && longest > patience && !warned[pair] {
+		wait := longest.String()
+		if longest >= never {
+			wait, why = "without limit", ""
+		}
+		if pair := [2]*service{caller, callee}; patience < never && c.action != actAsync && longest > patience && !warned[pair] {
 			warned[pair] = true
 			r.warnings = append(r.warnings, scenarios.Finding{Node: c.at, Text: fmt.Sprintf(
-				"%s may wait %v for %s%s, but its own callers give up after %v", c.by.name, longest, c.target, why, patience)})
+				"%s may wait %s for %s%s, but its own callers give up after %v", c.by.name, wait, c.target, why, patience)})
 		}
 	}
 }

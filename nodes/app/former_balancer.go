@@ -59,7 +59,7 @@ func (c *caller) sendToBalancer(p *sim.Proc, to *endpoint, m Call, timeout time.
 
 func bootBalancer(r *run, p *sim.Proc) {
 	b := &balancer{
-		caller:   newCaller(p, r, r.services[formerServers]),
+		caller:   newCaller(p, r, r.services[formerServers], noProxy),
 		attempts: map[uint64][]attempt{}, cancelled: map[Cancel]bool{}, ejectedAt: map[*endpoint]time.Duration{},
 	}
 	p.Serve(b.serve)
@@ -105,7 +105,7 @@ func (b *balancer) forward(p *sim.Proc, m Call) (any, error) {
 	b.attempts[m.ID] = append(b.attempts[m.ID], attempt{m.Try, to})
 	_, request, _ := strings.Cut(m.Request, ".")
 	m.Request = b.name + "." + request
-	value, err := b.one(p, m, to, deadline{})
+	value, err := b.one(p, m, to, b.terms(p, nil, deadline{}))
 	b.attempts[m.ID] = slices.DeleteFunc(b.attempts[m.ID], func(a attempt) bool { return a.try == m.Try })
 	if len(b.attempts[m.ID]) == 0 {
 		delete(b.attempts, m.ID)

@@ -27,6 +27,7 @@ type ejection struct {
 	base     time.Duration // how long the first ejection lasts; the second lasts twice as long
 	longest  time.Duration
 	share    float64 // of the replicas that may be ejected at the same time; one may always be
+	strict   bool    // not even one may exceed the share
 
 	// With probation, one failure ejects a readmitted replica again, and only a success forgets its ejections.
 	probation bool
@@ -61,7 +62,7 @@ func (e *ejection) judge(all []*endpoint, r *endpoint, now time.Duration, result
 	for _, other := range all {
 		ejected += boolInt(other.ejected)
 	}
-	if ejected == 1 || float64(ejected) <= float64(e.share*float64(len(all))) {
+	if ejected == 1 && !e.strict || float64(ejected) <= float64(e.share*float64(len(all))) {
 		r.ejected, r.changed = true, now
 		if time.Duration(r.ejections)*e.base < e.longest {
 			r.ejections++
@@ -110,7 +111,10 @@ func (r *endpoint) probed(ok bool) {
 // not draining: then the health checks are probably wrong, and a few replicas could not carry the load.
 // Without a panic threshold, there may be none.
 // The result is valid until the next call.
-func (p *pool) rotation(now time.Duration) []*endpoint {
+func (p *pool) rotation(now time.Duration) []*endpoint { return withoutBackups(p.usable(now)) }
+
+// usable is like rotation, but includes the backups.
+func (p *pool) usable(now time.Duration) []*endpoint {
 	p.readmit(p.endpoints, now)
 	live := 0
 	p.healthy = p.healthy[:0]
@@ -131,10 +135,15 @@ func (p *pool) rotation(now time.Duration) []*endpoint {
 			}
 		}
 	}
-	if slices.ContainsFunc(p.healthy, func(r *endpoint) bool { return !r.backup }) {
-		p.healthy = slices.DeleteFunc(p.healthy, func(r *endpoint) bool { return r.backup })
-	}
 	return p.healthy
+}
+
+// withoutBackups deletes the backups from a list, unless it has nothing else.
+func withoutBackups(in []*endpoint) []*endpoint {
+	if slices.ContainsFunc(in, func(r *endpoint) bool { return !r.backup }) {
+		return slices.DeleteFunc(in, func(r *endpoint) bool { return r.backup })
+	}
+	return in
 }
 
 func boolInt(b bool) int {

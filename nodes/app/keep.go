@@ -2,6 +2,7 @@ package app
 
 import (
 	"container/list"
+	"errors"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -34,16 +35,18 @@ type fetch struct {
 	key   string
 	began time.Duration
 	done  sim.Cond
+
+	staleOn kinds
 }
 
 // lookUp answers a request if the replica has kept an answer. Otherwise it begins a fetch.
-func (t *task) lookUp(p *sim.Proc) (found bool, err error) {
-	if t.Keep == 0 || t.request.once {
+func (t *task) lookUp(p *sim.Proc, rule keepStep) (found bool, err error) {
+	if rule.Keep == 0 || t.request.once || t.fetch != nil {
 		return false, nil
 	}
 	all, key := t.answers, t.request.name+" "+t.Key
 	for {
-		if e := all.kept[key]; e != nil && p.Elapsed()-e.Value.(*answer).at < t.Keep {
+		if e := all.kept[key]; e != nil && p.Elapsed()-e.Value.(*answer).at < rule.Keep {
 			a := e.Value.(*answer)
 			if all.purged > 0 {
 				p.Chance(purged)
@@ -57,14 +60,14 @@ func (t *task) lookUp(p *sim.Proc) (found bool, err error) {
 			return true, nil
 		}
 		other := all.fetching[key]
-		if !t.Collapse || other == nil {
+		if !rule.Collapse || other == nil {
 			break
 		}
 		if other.Wait(p); t.late(p) {
 			return false, &Failure{t.request.name, "deadline exceeded"}
 		}
 	}
-	t.fetch = &fetch{key: key, began: p.Elapsed()}
+	t.fetch = &fetch{key: key, began: p.Elapsed(), staleOn: rule.StaleOn}
 	all.fetching[key] = &t.fetch.done
 	return false, nil
 }
@@ -76,6 +79,21 @@ func (t *task) endFetch(p *sim.Proc, err error) {
 		all.keep(&answer{f.key, t.value, f.began, p.Elapsed()}, int(t.Items))
 	}
 	f.done.Broadcast()
+}
+
+// answersStale replaces a failure of a proxy by an expired answer, as nginx does with proxy_cache_use_stale.
+func (t *task) answersStale(err error) bool {
+	if t.fetch == nil || err == nil {
+		return false
+	}
+	var failure *statusError
+	e := t.answers.kept[t.fetch.key]
+	if e == nil || !errors.As(err, &failure) || !t.fetch.staleOn.has(failure.cause) {
+		return false
+	}
+	t.stats.Kept++
+	t.value = e.Value.(*answer).value
+	return true
 }
 
 // keep adds an answer. If there are too many, the one that was not used for the longest time goes.
@@ -93,22 +111,4 @@ func (a *answers) purge(now time.Duration) {
 	clear(a.kept)
 	a.order.Init()
 	a.purged = now
-}
-
-// takeInstance waits for an instance of a serverless function. It returns false for other services.
-// The instance that was used last is used again, so the others can end.
-func (s *server) takeInstance(p *sim.Proc) bool {
-	if s.ColdStart.Mean() == 0 {
-		return false
-	}
-	for len(s.idle) > 0 && p.Elapsed()-s.idle[0] > s.KeepWarm {
-		s.idle = s.idle[1:]
-	}
-	if n := len(s.idle); n > 0 {
-		s.idle = s.idle[:n-1]
-	} else {
-		s.stats.Cold++
-		p.Sleep(s.ColdStart.Sample(s.rand))
-	}
-	return true
 }

@@ -127,13 +127,13 @@ func (s *server) knows(p *sim.Proc, from string) bool {
 }
 
 // send sends a request, after a handshake if the service needs one.
-func (c *caller) send(p *sim.Proc, to *endpoint, m Call, timeout time.Duration) (Answer, error) {
+func (c *caller) send(p *sim.Proc, to *endpoint, m Call, limits sim.CallLimits) (Answer, error) {
 	if c.former.arrived != nil {
-		return c.sendToBalancer(p, to, m, timeout)
+		return c.sendToBalancer(p, to, m, min(limits.Answer, limits.Total))
 	}
 	for c.TLS {
 		if !to.greeted {
-			theirs, err := sim.Call[Certificate](p, to.name, Hello{c.certificate(p)}, timeout)
+			theirs, err := exchange[Certificate](p, to.name, Hello{c.certificate(p)}, limits)
 			if err == nil && (theirs.Identity != c.name || !theirs.valid(p.Now())) {
 				err = ErrNoCertificate
 			}
@@ -142,11 +142,11 @@ func (c *caller) send(p *sim.Proc, to *endpoint, m Call, timeout time.Duration) 
 			}
 			to.greeted = true
 		}
-		answer, err := sim.Call[Answer](p, to.name, m, timeout)
+		answer, err := exchange[Answer](p, to.name, m, limits)
 		if err != ErrNoCertificate {
 			return answer, err
 		}
 		to.greeted = false // the replica has restarted
 	}
-	return sim.Call[Answer](p, to.name, m, timeout)
+	return exchange[Answer](p, to.name, m, limits)
 }

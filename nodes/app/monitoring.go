@@ -45,7 +45,7 @@ func proxyAnswer(err error) (status int, flag string) {
 	case err == nil:
 		return 200, "-"
 	case isFailure(err):
-		return 500, "-"
+		return kindOf(err).status(), "-"
 	case errors.Is(err, sim.ErrTimeout), errors.Is(err, ErrTooLate):
 		return 504, "UT"
 	case errors.Is(err, ErrCancelled):

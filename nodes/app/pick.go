@@ -18,11 +18,13 @@ type pool struct {
 	picker
 	ejection
 	panicBelow float64 // if less than this share is healthy, all replicas are used (Envoy: 0.5); 0: never
+	hashBound  float64 // of the algorithm hash
 
 	healthy []*endpoint // the last result of rotation
 	mutants
 
 	in        []string // with Kubernetes: the names of the endpoints that exist
+	follows   bool     // there is such a list
 	newPicker func(all []*endpoint) picker
 }
 
@@ -40,6 +42,7 @@ type endpoint struct {
 	sent        int  // requests so far, counted by the balancer of a former system
 	latency     average
 	health
+	peer peer
 
 	heard, left, out scenarios.Earlier // for the checks: when the last request ended, it began to drain, or was ejected
 }
@@ -47,7 +50,14 @@ type endpoint struct {
 // newPool returns a pool with the algorithm of this name, one of pickers. Weights may be nil: then
 // all replicas have the same capacity. No replica is ejected unless the pool gets an ejection.
 func newPool(names []string, weights []int, algorithm string, rand *sim.Rand) *pool {
-	p := &pool{panicBelow: 0.5, newPicker: func(all []*endpoint) picker { return pickers[algorithm](all, rand) }}
+	p := &pool{panicBelow: 0.5, hashBound: hashBound}
+	p.newPicker = func(all []*endpoint) picker {
+		chosen := pickers[algorithm](all, rand)
+		if h, ok := chosen.(*boundedHash); ok {
+			h.bound = p.hashBound
+		}
+		return chosen
+	}
 	p.add(names)
 	for i, weight := range weights[:min(len(weights), len(names))] {
 		p.endpoints[i].weight, p.endpoints[i].backup = max(1, weight), weight == 0
@@ -67,15 +77,20 @@ func (p *pool) add(names []string) {
 // follow uses only the replicas in a list. It reports whether there are new ones. All that ever existed are
 // in names.
 func (p *pool) follow(names, in []string) (more bool) {
-	if slices.Equal(in, p.in) {
+	if p.follows && slices.Equal(in, p.in) {
 		return false
 	}
+	p.follows = true
+	owners, isSharded := p.picker.(shards)
 	if p.in, more = in, len(names) > len(p.endpoints); more {
 		p.add(names)
 		p.picker = p.newPicker(p.endpoints)
 	}
 	for _, r := range p.endpoints {
 		r.absent = !slices.Contains(in, r.name)
+	}
+	if isSharded {
+		p.picker = owners.handOver(p.endpoints)
 	}
 	return more
 }
@@ -142,8 +157,9 @@ type roundRobin struct{}
 func (roundRobin) pick(_ string, _ time.Duration, in []*endpoint) *endpoint {
 	best, total := in[0], 0
 	for _, r := range in {
-		r.credit += r.weight
-		total += r.weight
+		r.credit += r.weight - r.peer.penalty
+		total += r.weight - r.peer.penalty
+		r.peer.penalty = max(0, r.peer.penalty-1)
 		if r.credit > best.credit {
 			best = r
 		}
@@ -286,4 +302,15 @@ type shards []*endpoint
 
 func (s shards) pick(key string, _ time.Duration, _ []*endpoint) *endpoint {
 	return s[kit.Hash(key)%uint64(len(s))]
+}
+
+// handOver gives the keys of absent replicas to new ones.
+func (s shards) handOver(all []*endpoint) shards {
+	s = slices.Clone(s)
+	for _, r := range all {
+		if i := slices.IndexFunc(s, func(owner *endpoint) bool { return owner.absent }); i >= 0 && !r.absent && !slices.Contains(s, r) {
+			s[i] = r
+		}
+	}
+	return s
 }

@@ -23,6 +23,7 @@ type run struct {
 	users    map[string]callers // of the clients' machines
 	kube     *kube.Cluster      // or nil
 
+	approaches   approaches
 	callWatchers []func(inventory.Call)
 	certificates map[string]Certificate // in the memory of each node
 }
@@ -41,6 +42,8 @@ type deployed struct {
 
 	pieces int            // of each key in a store, at the start
 	sold   map[string]int // of these
+
+	calledBy proxy // in the results of asCalled
 }
 
 // stats are seen from outside. Calls, failed calls, retries and broken calls are counted at the callers.
@@ -92,7 +95,7 @@ func (s *settings) first() int {
 // replicas and the timeout. The knobs of its system are returned too.
 func (a *app) resolve(s *service, knobs scenarios.Values) (settings, scenarios.Values) {
 	if s.store == nil {
-		return kit.Settings[settings](a.values(s, knobs)), nil
+		return a.calledWith(s, noProxy, nil, knobs), nil
 	}
 	own := scenarios.Values{}
 	for _, k := range s.knobs {
@@ -145,6 +148,7 @@ func (a *app) deploy(c *scenarios.Cluster, values scenarios.Values, injected mut
 			r.named[q.name] = q
 		}
 	}
+	r.resolveRoutes(values)
 	for i, s := range r.services {
 		if s.store != nil {
 			r.placeStore(s, knobs[i])

@@ -103,10 +103,12 @@ type server struct {
 	limits    *policy.Limits // nil without a limit
 	draining  bool
 	cancelled map[Cancel]bool
-	inLine    map[*task]bool  // for the checks: the requests that wait
-	answers   *answers        // that it keeps
-	idle      []time.Duration // instances of a function, and since when they wait
-	sessions  map[string]int  // with TLS: the incarnation of each caller when it showed its certificate
+	inLine    map[*task]bool         // for the checks: the requests that wait
+	answers   *answers               // that it keeps
+	idle      []*instance            // of a function
+	busy      int                    // instances that start or work
+	due       map[zone]time.Duration // when each step limit expects its next request
+	sessions  map[string]int         // with TLS: the incarnation of each caller when it showed its certificate
 }
 
 // boot is the program of a replica.
@@ -121,6 +123,7 @@ func (r *run) boot(s *deployed) func(p *sim.Proc) {
 		v := &server{
 			run: r, deployed: s, number: i, callers: make(callers, len(r.services)), rand: p.Rand("service"), cancelled: map[Cancel]bool{}, sessions: map[string]int{}, answers: newAnswers(), inLine: map[*task]bool{},
 			gate: policy.Gate{Concurrency: max(0, int(s.Concurrency)), Queue: int(s.Queue)}, limits: s.rateLimit(),
+			due: map[zone]time.Duration{},
 		}
 		if r.QueueUnbounded {
 			v.gate.Queue = unlimited
@@ -242,6 +245,9 @@ func (t *task) failure(err error, called string) error {
 	if err == nil {
 		return nil
 	}
+	if own := new(statusError); called == "" && errors.As(err, &own) {
+		return own
+	}
 	if f := new(Failure); errors.As(err, &f) {
 		return f
 	}
@@ -252,7 +258,7 @@ func (t *task) failure(err error, called string) error {
 }
 
 func (t *task) branch(p *sim.Proc, b *branch) error {
-	return t.repeat(p, b.draw(t.rand), b.orElse)
+	return t.repeat(p, t.draw(b), b.orElse)
 }
 
 // repeat does what was drawn, as often as it says. Both branches can be nil.
@@ -280,19 +286,28 @@ func (t *task) act(p *sim.Proc, b *branch) error {
 	case actWait:
 		p.Sleep(b.time.Sample(t.rand))
 	case actFail:
+		if b.status != 0 {
+			return &statusError{failure: &Failure{t.request.name, "status " + strconv.Itoa(b.status)}, status: b.status}
+		}
 		return &Failure{t.request.name, "failed as the file says"}
+	case actLimit:
+		return t.limit(p, b.route)
 	case actAsync:
-		p.Go("async", func(p *sim.Proc) { t.callers.to(p, t.run, b.call).call(p, b.call, t.below(b), deadline{}) })
+		p.Go("async", func(p *sim.Proc) { t.callerOf(p, b).callOn(p, b.route, b.call, t.below(b), deadline{}) })
 	case actCall:
-		value, err := t.callers.to(p, t.run, b.call).call(p, b.call, t.below(b), t.deadline)
+		value, err := t.callerOf(p, b).callOn(p, b.route, b.call, t.below(b), t.deadline)
 		if !value.IsNil() {
 			t.value = value
 		}
-		return t.failure(err, b.target)
+		return t.proxy().answer(err, t.failure(err, b.target))
 	case actEvery:
-		return t.failure(t.callers.to(p, t.run, b.call).every(p, t.below(b), t.deadline), b.target)
+		return t.failure(t.callerOf(p, b).every(p, b.route, t.below(b), t.deadline), b.target)
 	}
 	return nil
+}
+
+func (t *task) callerOf(p *sim.Proc, b *branch) *caller {
+	return t.callers.through(p, t.run, b.call, t.proxy())
 }
 
 // below returns the call for a service below.

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -36,7 +37,9 @@ type settings struct {
 	Limiter    string  `default:"gcra" choices:"gcra token-bucket sliding-window fixed-window" help:"algorithm of the rate limit"`
 	Burst      percent `default:"10%" help:"share of the limit that may come at once, for gcra and token-bucket"`
 
-	Timeout  time.Duration `default:"1s" min:"1ms" help:"how long a caller waits for one try"`
+	Proxy string `default:"none" choices:"none nginx envoy istio" help:"the program that makes the calls of this service, with its own rules and defaults; istio is a sidecar"`
+
+	Timeout  time.Duration `default:"1s" min:"0s" help:"how long a caller waits for one try; 0s: no limit"`
 	Deadline time.Duration `default:"0s" min:"0s" help:"time for all tries together; the services below learn how much is left and stop in time; 0s: none"`
 	Tries    int           `default:"1" min:"1" max:"100" help:"how often a caller tries a request, including the first time"`
 	Budget   percent       `default:"20%" help:"retry budget of a caller: retries per request, on average; none: unlimited, which allows retry storms"`
@@ -44,6 +47,25 @@ type settings struct {
 	Hedge    time.Duration `default:"0s" min:"0s" help:"how long a caller waits before it also asks a second replica; 0s: never"`
 	Balance  string        `default:"two-choices" choices:"round-robin random least-connections two-choices peak-ewma hash shard" help:"how a caller chooses a replica; shard: each key is on one replica, and no other can answer"`
 	Weights  weights       `default:"1" help:"relative capacities of the replicas, such as 5,1,1, for round-robin, least-connections and two-choices; 0 is a backup, used if no other is healthy"`
+
+	ConnectTimeout  time.Duration `default:"0s" min:"0s" help:"how long a caller waits for a connection before timeout begins; 0s: timeout covers both"`
+	Keepalive       bool          `default:"true" help:"a caller uses its idle connections again"`
+	RetryOn         kinds         `default:"any" help:"failures that a caller retries: refused, unreachable, reset, timeout, 5xx, or a status"`
+	RetryAt         string        `default:"other" choices:"other any" help:"whether a retry avoids the replicas that were tried"`
+	RetryFor        time.Duration `default:"0s" min:"0s" help:"time after which no further try begins; 0s: none"`
+	ParallelRetries parallel      `default:"any" help:"retries that a caller may have in progress, or their share of its calls, at least 3"`
+
+	MaxFails    maxFails     `default:"1" help:"for nginx: failures after which it sets a replica aside, such as 3 or 1,3,1; 0: never"`
+	FailTimeout failTimeouts `default:"10s" help:"for nginx: how long it sets a replica aside, and remembers a failure"`
+
+	EjectOn    kinds         `default:"any" help:"with outlier: failures that count, as in retry-on; any: all except rejected requests"`
+	EjectMost  percent       `default:"10%" help:"with outlier: share of the replicas that may be ejected at the same time"`
+	EjectOne   bool          `default:"true" help:"with outlier: one replica may be ejected, even if that exceeds eject-most"`
+	EjectEvery time.Duration `default:"10s" min:"1ms" help:"with outlier: time between the checks that end ejections"`
+
+	ProbeTimeout time.Duration `default:"0s" min:"0s" help:"with probe: how long a health check may take; 0s: half of probe"`
+	ProbeFails   int           `default:"3" min:"1" max:"1000" help:"with probe: consecutive failed checks that make a replica unhealthy"`
+	ProbePasses  int           `default:"2" min:"1" max:"1000" help:"with probe: consecutive passed checks that make it healthy again"`
 
 	Connections count `default:"any" help:"requests that a caller may have in progress at the service; the others wait for a connection"`
 	Pending     count `default:"any" help:"with connections: requests that may wait; a caller fails more than that at once, like the circuit breakers of Envoy and Istio"`
@@ -86,6 +108,9 @@ type settings struct {
 
 	Drain time.Duration `default:"1s" min:"0s" help:"how long a replica that must stop (SIGTERM) serves on while its callers turn to others; 0s: it stops at once"`
 }
+
+// proxy returns the setting proxy. A store has none.
+func (s *settings) proxy() proxy { return cmp.Or(proxy(s.Proxy), noProxy) }
 
 // storeSettings are those of a store, besides the knobs of its system.
 type storeSettings struct {

@@ -15,13 +15,16 @@ type step []*branch
 // branch is one thing to do, and what to do instead if that fails.
 type branch struct {
 	action
-	chance float64 // of doing it at all
+	chance float64 // of doing it at all, if no earlier alternative is drawn
+	share  float64 // of all requests, as the file says
 	times  int     // one after the other
 	time   sim.Dist
 	call   *request
 	target string // name of the call
 	orElse *branch
 	or     *branch // the next alternative, if this one is not drawn
+	route  *route  // its own settings, or nil
+	status int     // with which it fails, or 0
 }
 
 type action uint8
@@ -34,6 +37,8 @@ const (
 	actCall                // calls a replica and waits for the answer
 	actEvery               // calls all replicas and waits for all answers
 	actAsync               // calls a replica and does not wait
+	actLimit               // rejects or delays requests beyond a rate
+	actKeep                // answers with what an earlier request has kept
 )
 
 // words are the actions that begin with a word.
@@ -73,19 +78,11 @@ func parseAlternatives(text string) (first *branch, err error) {
 		if left < rounding || share < 1 && share > left+rounding {
 			return nil, fmt.Errorf("%q: the chances add up to more than 100%%", text)
 		}
-		b.chance = min(1, share/left) // if none of those before it is drawn
+		b.share, b.chance = share, min(1, share/left)
 		left = max(0, left-share)
 		*next, next = b, &b.or
 	}
 	return first, nil
-}
-
-// draw returns the alternative to do, or nil for none.
-func (b *branch) draw(rand *sim.Rand) *branch {
-	for b != nil && b.chance < 1 && !rand.Bool(b.chance) {
-		b = b.or
-	}
-	return b
 }
 
 func parseBranch(text string) (*branch, error) {
@@ -115,6 +112,11 @@ func parseBranch(text string) (*branch, error) {
 	}
 	var err error
 	switch {
+	case b.action == actFail && text != "":
+		if !isStatus.MatchString(text) {
+			return nil, fmt.Errorf("%q after fail, expected nothing or a status such as 503", text)
+		}
+		b.status = kind(text).status()
 	case b.action == actSkip || b.action == actFail:
 		if text != "" {
 			return nil, fmt.Errorf("%q after %s, expected nothing", text, word)

@@ -137,6 +137,7 @@ func (a *app) knobs() []scenarios.Knob {
 			list = append(list, one)
 		}
 	}
+	list = append(list, a.routeKnobs()...)
 	for _, k := range kubeKnobs {
 		if a.kube != nil {
 			k.Name, k.Default = "kubernetes."+k.Name, a.kube[k.Name]
@@ -210,8 +211,6 @@ func (s session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker
 	}
 	return checker.Nil, checker.OutcomeUnknown
 }
-
-func isFailure(err error) bool { _, ok := err.(*Failure); return ok }
 
 // measure returns the measures of each service.
 func (r *run) measure(w *sim.World) []scenarios.Service {

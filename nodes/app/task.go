@@ -22,8 +22,8 @@ type task struct {
 	next      stage    // after the wait; nil while the task runs
 	turn      sim.Cond // signalled when the gate has decided
 	admission admission
-	entered   bool // it must leave the gate
-	instanced bool // it must return its instance
+	entered   bool      // it must leave the gate
+	instance  *instance // of a function
 	fetch     *fetch
 
 	done    int     // number of steps that have begun
@@ -60,6 +60,9 @@ func (t *task) Continue(p *sim.Proc) (any, error) {
 		return nil, nil
 	}
 	t.finish(p, err)
+	if t.answersStale(err) {
+		err = nil
+	}
 	return Answer{t.value, t.draining}, err
 }
 
@@ -135,8 +138,8 @@ func (t *task) begin(p *sim.Proc) error {
 		return ErrTooLate
 	}
 	t.begins(p, t)
-	t.instanced = t.takeInstance(p)
-	if found, err := t.lookUp(p); found || err != nil {
+	t.takeInstance(p)
+	if found, err := t.lookUp(p, keepStep{Keep: t.Keep, Collapse: t.Collapse}); found || err != nil {
 		return err
 	}
 	return t.proceed(p)
@@ -168,10 +171,17 @@ func (t *task) beginStep(p *sim.Proc, s step) error {
 	if len(s) != 1 {
 		return t.step(p, s)
 	}
-	do := s[0].draw(t.rand)
+	do := t.draw(s[0])
 	if do != nil && do.action == actWork {
 		t.working, t.repeats = do, do.times
 		return nil
+	}
+	if do != nil && do.action == actKeep {
+		found, err := t.lookUp(p, t.approaches.keeps[do.route])
+		if found {
+			t.done = len(t.request.steps)
+		}
+		return err
 	}
 	return t.repeat(p, do, s[0].orElse)
 }
@@ -180,8 +190,8 @@ func (t *task) finish(p *sim.Proc, err error) {
 	if t.fetch != nil {
 		t.endFetch(p, err)
 	}
-	if t.instanced {
-		t.idle = append(t.idle, p.Elapsed())
+	if t.instance != nil {
+		t.returnInstance(p)
 	}
 	t.stats.latency.add(p.Elapsed() - t.arrived)
 }
