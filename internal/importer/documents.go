@@ -69,7 +69,7 @@ func (d *draft) document(path string, n *yaml.Node) error {
 		return d.object(&o, n)
 	case isCompose(n):
 		d.addCompose(path, n)
-	case keys["static_resources"] || keys["listeners"] || keys["clusters"] || keys["resources"]:
+	case keys["static_resources"] || keys["staticResources"] || keys["listeners"] || keys["clusters"] || keys["resources"]:
 		return d.envoy(n)
 	case keys["dynamic_resources"]:
 		d.leave(n.Line, "dynamic_resources: the clusters are in other files, expected a folder with all of them")

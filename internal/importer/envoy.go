@@ -2,301 +2,383 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
-// The parts of an Envoy configuration that matter here. Before version 3 of its API, some had other places.
+// The parts of an Envoy configuration that the model uses. Before version 3 of its API, some had other places.
 type (
 	envoyConfig struct {
 		Static struct {
-			Listeners []yaml.Node
-			Clusters  []yaml.Node
+			Listeners, Clusters []yaml.Node
+			Secrets             noEffect
 		} `yaml:"static_resources"`
-		Listeners []yaml.Node // as people abbreviate it
-		Clusters  []yaml.Node
-		Resources []yaml.Node // of a file to which dynamic_resources points
+		Listeners, Clusters []yaml.Node // as people abbreviate it
+		Resources           yaml.Node   // of a file to which dynamic_resources points
+		Admin, Node         noEffect
+		Version             noEffect `yaml:"version_info"`
 	}
-	listener struct {
-		Name    string
-		Address yaml.Node
-		Chains  []struct {
+	listenerConfig struct {
+		typed     `yaml:",inline"`
+		Name      string
+		Address   yaml.Node
+		Direction noEffect `yaml:"traffic_direction"`
+		Chains    []struct {
+			Name   noEffect
+			Match  noEffect `yaml:"filter_chain_match"` // each route has its own users
 			Socket struct {
+				Name   noEffect
 				Config tlsContext `yaml:"typed_config"`
 			} `yaml:"transport_socket"`
 			TLS     *tlsContext `yaml:"tls_context"` // before version 3
-			Filters []struct {
-				Config httpManager `yaml:"typed_config"`
-				Old    httpManager `yaml:"config"`
-			}
+			Filters []envoyFilter
 		} `yaml:"filter_chains"`
 	}
+	typed struct {
+		Type   noEffect `yaml:"@type"`
+		Prefix noEffect `yaml:"stat_prefix"`
+		Log    noEffect `yaml:"access_log"`
+	}
 	tlsContext struct {
-		Require bool `yaml:"require_client_certificate"`
+		typed   `yaml:",inline"`
+		Keys    noEffect `yaml:"common_tls_context"`
+		Require bool     `yaml:"require_client_certificate"`
+	}
+	// headerChanges are fields of all levels of a route configuration.
+	headerChanges struct {
+		Name           noEffect
+		AddRequest     noEffect `yaml:"request_headers_to_add"`
+		AddResponse    noEffect `yaml:"response_headers_to_add"`
+		RemoveRequest  noEffect `yaml:"request_headers_to_remove"`
+		RemoveResponse noEffect `yaml:"response_headers_to_remove"`
 	}
 	httpManager struct {
-		Cluster string      // of a filter for any protocol
-		Filters []yaml.Node `yaml:"http_filters"`
+		typed   `yaml:",inline"`
+		Codec   noEffect `yaml:"codec_type"`
+		Remote  noEffect `yaml:"use_remote_address"`
+		ID      noEffect `yaml:"generate_request_id"`
+		Tracing noEffect
+		Idle    *span         `yaml:"stream_idle_timeout"`
+		Filters []envoyFilter `yaml:"http_filters"`
 		Routes  struct {
-			Hosts []struct {
-				Routes []struct {
-					Match struct{ Prefix, Path string }
-					Route struct {
-						Cluster string
-						Timeout string
-						Retry   struct {
-							Tries *int `yaml:"num_retries"`
-						} `yaml:"retry_policy"`
-						Weighted struct {
-							Clusters []weighted
-						} `yaml:"weighted_clusters"`
-						Mirrors []struct{ Cluster string } `yaml:"request_mirror_policies"`
-					}
-				}
-			} `yaml:"virtual_hosts"`
+			headerChanges `yaml:",inline"`
+			Hosts         []virtualHost `yaml:"virtual_hosts"`
 		} `yaml:"route_config"`
+	}
+	virtualHost struct {
+		headerChanges `yaml:",inline"`
+		Domains       noEffect
+		Retry         *retryPolicy         `yaml:"retry_policy"`
+		Filters       map[string]yaml.Node `yaml:"typed_per_filter_config"`
+		Routes        []struct {
+			headerChanges `yaml:",inline"`
+			Match         yaml.Node // it only names the route
+			Decorator     noEffect
+			Route         routeAction
+			Filters       map[string]yaml.Node `yaml:"typed_per_filter_config"`
+		}
+	}
+	routeAction struct {
+		Cluster  string
+		Weighted struct {
+			Clusters []weighted
+			Total    noEffect `yaml:"total_weight"`
+		} `yaml:"weighted_clusters"`
+		Timeout *span
+		Retry   *retryPolicy `yaml:"retry_policy"`
+		Hash    []yaml.Node  `yaml:"hash_policy"`
+		Mirrors []struct {
+			Cluster string
+			Part    *runtimeFraction `yaml:"runtime_fraction"`
+		} `yaml:"request_mirror_policies"`
+
+		Prefix   noEffect `yaml:"prefix_rewrite"`
+		Regex    noEffect `yaml:"regex_rewrite"`
+		Host     noEffect `yaml:"host_rewrite_literal"`
+		AutoHost noEffect `yaml:"auto_host_rewrite"`
 	}
 	weighted struct {
 		Name   string
-		Weight int
+		Weight float64
 	}
-	filter struct {
-		Name   string
-		Config struct {
-			Delay struct {
-				Time       string `yaml:"fixed_delay"`
-				Percentage fraction
-			}
-			Abort  struct{ Percentage fraction }
-			Bucket struct {
-				Most int    `yaml:"max_tokens"`
-				Fill *int   `yaml:"tokens_per_fill"`
-				Time string `yaml:"fill_interval"`
-			} `yaml:"token_bucket"`
-		} `yaml:"typed_config"`
+	retryPolicy struct {
+		On       string `yaml:"retry_on"`
+		Retries  *int   `yaml:"num_retries"`
+		Timeout  span   `yaml:"per_try_timeout"`
+		Statuses []int  `yaml:"retriable_status_codes"`
+		Backoff  struct {
+			Base span `yaml:"base_interval"`
+		} `yaml:"retry_back_off"`
+		Hosts []struct {
+			Name   string
+			Config typed `yaml:"typed_config"`
+		} `yaml:"retry_host_predicate"`
 	}
-	fraction struct {
-		Part int    `yaml:"numerator"`
-		Of   string `yaml:"denominator"`
-	}
-	cluster struct {
-		Name    string
-		Policy  string      `yaml:"lb_policy"`
-		Hosts   []yaml.Node // before version 3
-		Members struct {
-			Endpoints []struct {
-				List     []yaml.Node `yaml:"lb_endpoints"`
-				Priority int
-				Weight   int `yaml:"load_balancing_weight"`
-			}
-		} `yaml:"load_assignment"`
-		Outlier *struct {
-			Errors *int   `yaml:"consecutive_5xx"`
-			Time   string `yaml:"base_ejection_time"`
-		} `yaml:"outlier_detection"`
-		Checks   []struct{ Interval string } `yaml:"health_checks"`
-		Breakers struct {
-			Thresholds []struct {
-				Connections *int `yaml:"max_connections"`
-				Requests    *int `yaml:"max_requests"`
-				Pending     *int `yaml:"max_pending_requests"`
-			}
-		} `yaml:"circuit_breakers"`
+	tcpProxy struct {
+		typed    `yaml:",inline"`
+		Cluster  string
+		Weighted struct{ Clusters []weighted } `yaml:"weighted_clusters"`
+		Tries    int                           `yaml:"max_connect_attempts"`
 	}
 )
+
+// span is a time of Envoy or Istio, such as 0.25s or {seconds: 1}.
+type span time.Duration
+
+// UnmarshalYAML implements [yaml.Unmarshaler].
+func (s *span) UnmarshalYAML(n *yaml.Node) error {
+	t, err := time.ParseDuration(n.Value)
+	if n.Kind == yaml.MappingNode {
+		var parts struct{ Seconds, Nanos int32 }
+		err = n.Decode(&parts)
+		t = time.Duration(parts.Seconds)*time.Second + time.Duration(parts.Nanos)
+	}
+	if err != nil || t < 0 {
+		return fmt.Errorf("line %d: expected a time such as 0.25s", n.Line)
+	}
+	*s = span(t)
+	return nil
+}
+
+func (s span) String() string { return timeText(time.Duration(s)) }
+
+// listener is a listener of Envoy, whose routes name their clusters.
+type listener struct {
+	name, file string
+	line       int
+	secret     bool // it wants certificates
+	routes     []*envoyRoute
+}
+
+type envoyRoute struct {
+	path    string
+	line    int
+	way     way // without its units
+	to      []weighted
+	mirrors []weighted
+	asks    []authorization
+	hashes  bool
+}
+
+var (
+	camelCase = regexp.MustCompile(`^[a-z][a-z0-9]*([A-Z][a-z0-9]*)+$`)
+	wordStart = regexp.MustCompile(`[A-Z]|5xx`)
+	listKeys  = strings.Fields(`listeners filter_chains filters http_filters virtual_hosts routes endpoints lb_endpoints
+		thresholds health_checks`)
+)
+
+// normalize rewrites two forms that Envoy also accepts: keys such as numRetries, and one mapping in the place of a list.
+func normalize(n *yaml.Node) {
+	for i, child := range n.Content {
+		normalize(child)
+		if n.Kind != yaml.MappingNode || i%2 == 0 {
+			continue
+		}
+		key := n.Content[i-1]
+		if camelCase.MatchString(key.Value) || key.Value == "consecutive5xx" {
+			key.Value = strings.ToLower(wordStart.ReplaceAllString(key.Value, "_$0"))
+		}
+		if child.Kind == yaml.MappingNode && slices.Contains(listKeys, key.Value) {
+			n.Content[i] = &yaml.Node{Kind: yaml.SequenceNode, Line: child.Line, Content: []*yaml.Node{child}}
+		}
+	}
+}
 
 // envoy reads a configuration of Envoy: its listeners with their routes, and its clusters.
 func (d *draft) envoy(n *yaml.Node) error {
 	var c envoyConfig
+	normalize(n)
 	if err := n.Decode(&c); err != nil {
 		return err
 	}
-	for _, n := range c.Resources {
-		var r struct {
-			Type string `yaml:"@type"`
-		}
-		switch err := n.Decode(&r); {
-		case err == nil && strings.HasSuffix(r.Type, ".Cluster"):
-			c.Clusters = append(c.Clusters, n)
-		case err == nil && strings.HasSuffix(r.Type, ".Listener"):
-			c.Listeners = append(c.Listeners, n)
-		case n.Kind == yaml.MappingNode: // else it is a list of files, of Kustomize
-			d.leave(n.Line, "%s", r.Type)
+	for _, n := range c.Resources.Content {
+		switch kind := yamlfile.Field(n, "@type"); {
+		case kind == nil: // it is not of Envoy
+		case strings.HasSuffix(kind.Value, ".Cluster"):
+			c.Clusters = append(c.Clusters, *n)
+		case strings.HasSuffix(kind.Value, ".Listener"):
+			c.Listeners = append(c.Listeners, *n)
+		default:
+			d.leave(n.Line, "%s", kind.Value)
 		}
 	}
-	for _, n := range append(c.Static.Clusters, c.Clusters...) {
-		var x cluster
-		if err := n.Decode(&x); err != nil {
-			return err
-		}
-		d.cluster(&x, &n)
+	clusters, listeners := append(c.Static.Clusters, c.Clusters...), append(c.Static.Listeners, c.Listeners...)
+	if len(clusters)+len(listeners) == 0 || yamlfile.Field(n, "current-context") != nil { // kubectl's file has clusters too
+		return nil
 	}
-	for _, n := range append(c.Static.Listeners, c.Listeners...) {
-		var x listener
-		if err := n.Decode(&x); err != nil {
+	err := d.decode(n, &envoyConfig{}, "Envoy")
+	for i := 0; i < len(clusters) && err == nil; i++ {
+		err = d.cluster(&clusters[i])
+	}
+	for i := 0; i < len(listeners) && err == nil; i++ {
+		err = d.listener(&listeners[i])
+	}
+	return err
+}
+
+func (d *draft) listener(n *yaml.Node) error {
+	var c listenerConfig
+	if err := d.decode(n, &c, "Envoy listener"); err != nil {
+		return err
+	}
+	l := &listener{name: cmp.Or(c.Name, "envoy"), file: d.file, line: n.Line}
+	if c.Address.Kind == yaml.ScalarNode {
+		d.leave(c.Address.Line, "the address has the form of an old version: now it is socket_address: {address, port_value}")
+	}
+	for _, chain := range c.Chains {
+		if chain.TLS != nil {
+			d.leave(n.Line, "tls_context has the place of an old version: now it is the typed_config of transport_socket")
+		}
+		l.secret = l.secret || chain.Socket.Config.Require || chain.TLS != nil && chain.TLS.Require
+		for _, f := range chain.Filters {
+			var err error
+			switch config := f.config(); {
+			case f.is("http_connection_manager", "HttpConnectionManager") || yamlfile.Field(config, "route_config") != nil:
+				err = d.httpRoutes(l, config)
+			case f.is("tcp_proxy", "TcpProxy") || yamlfile.Field(config, "cluster") != nil:
+				err = d.tcpRoute(l, config)
+			default:
+				d.leave(cmp.Or(f.Name.Line, n.Line), "the filter %s", f.Name.Value)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	d.proxies.listeners = append(d.proxies.listeners, l)
+	return nil
+}
+
+// tcpRoute reads a proxy for any protocol. It sends nothing twice, and waits as long as its client (tcp_proxy.proto).
+func (d *draft) tcpRoute(l *listener, n *yaml.Node) error {
+	var c tcpProxy
+	err := d.decode(n, &c, "Envoy tcp_proxy")
+	r := &envoyRoute{path: "/", line: n.Line, to: destinations(c.Cluster, c.Weighted.Clusters)}
+	r.way.set("deadline", "0s", "TCP")
+	if c.Tries > 1 {
+		r.way.set("tries", triesText(c.Tries), "max_connect_attempts")
+		r.way.set("retry-on", "refused unreachable", "")
+	}
+	l.routes = append(l.routes, r)
+	return err
+}
+
+func destinations(only string, several []weighted) []weighted {
+	if only != "" {
+		return []weighted{{only, 1}}
+	}
+	return several
+}
+
+func (d *draft) httpRoutes(l *listener, n *yaml.Node) error {
+	var c httpManager
+	if err := d.decode(n, &c, "Envoy"); err != nil {
+		return err
+	}
+	all, err := d.readFilters(c.Filters)
+	if err != nil {
+		return err
+	}
+	for i, host := range c.Routes.Hosts {
+		ofHost, err := d.overrideFilters(all, host.Filters, fmt.Sprint("host", i+1))
+		if err != nil {
 			return err
 		}
-		d.listener(&x, &n)
+		for _, one := range host.Routes {
+			filters, err := d.overrideFilters(ofHost, one.Filters, "")
+			if err != nil {
+				return err
+			}
+			r := &envoyRoute{path: "/", line: cmp.Or(one.Match.Line, n.Line)}
+			for _, key := range []string{"prefix", "path", "path_separated_prefix"} {
+				if path := yamlfile.Field(&one.Match, key); path != nil {
+					r.path = path.Value
+				}
+			}
+			d.applyFilters(filters, r)
+			if c.Idle != nil {
+				r.way.set("timeout", c.Idle.String(), "stream_idle_timeout")
+			}
+			one.Route.Retry = cmp.Or(one.Route.Retry, host.Retry)
+			if d.routeAction(&one.Route, r); len(r.to) > 0 {
+				l.routes = append(l.routes, r)
+			}
+		}
 	}
 	return nil
 }
 
-// balancers are the algorithms of Envoy and Istio.
-var balancers = map[string]string{
-	"ROUND_ROBIN": "round-robin", "LEAST_REQUEST": "two-choices", "RANDOM": "random", "RING_HASH": "hash", "MAGLEV": "hash",
-}
-
-// outliers sets when a replica is ejected. Missing values have the defaults of Envoy.
-func (u *unit) outliers(errors *int, pause string) {
-	most := 5
-	if errors != nil {
-		most = *errors
-	}
-	u.set("outlier", strconv.Itoa(most), "")
-	u.set("eject-for", cmp.Or(pause, "30s"), "")
-}
-
-// connections limits how many requests a caller may have in progress. With HTTP/2, none can wait.
-func (u *unit) connections(http1, http2, pending *int) {
-	switch {
-	case http1 != nil && (http2 == nil || *http1 <= *http2):
-		u.set("connections", strconv.Itoa(max(1, *http1)), "")
-		if pending != nil {
-			u.set("pending", strconv.Itoa(*pending), "")
+// routeAction reads where a route leads, and its timeouts and retries (route_components.proto).
+func (d *draft) routeAction(a *routeAction, r *envoyRoute) {
+	r.to, r.hashes = destinations(a.Cluster, a.Weighted.Clusters), len(a.Hash) > 0
+	for _, m := range a.Mirrors {
+		if part := m.Part.partOr(1); part > 0 && m.Cluster != "" {
+			r.mirrors = append(r.mirrors, weighted{m.Cluster, part})
 		}
-	case http2 != nil:
-		u.set("connections", strconv.Itoa(max(1, *http2)), "")
-		u.set("pending", "0", "")
 	}
-}
-
-func (d *draft) cluster(c *cluster, n *yaml.Node) {
-	u := d.add(&unit{name: serviceName(c.Name)})
-	weights := slices.Repeat([]string{"1"}, len(c.Hosts))
-	for _, e := range c.Members.Endpoints {
-		weight := strconv.Itoa(max(1, e.Weight))
-		if e.Priority > 0 {
-			weight = "0"
+	if a.Timeout != nil {
+		r.way.set("deadline", a.Timeout.String(), "timeout of its route, for all tries")
+	}
+	p := a.Retry
+	if p == nil {
+		return
+	}
+	if p.Timeout > 0 {
+		r.way.set("timeout", p.Timeout.String(), "per_try_timeout")
+	}
+	if p.Retries == nil {
+		r.way.set("tries", "2", "num_retries is 1 by default")
+	} else {
+		r.way.set("tries", triesText(min(*p.Retries, 100)+1), "")
+	}
+	r.way.set("retry-on", d.retryOn(p.On, p.Statuses, r.line), "")
+	if p.Backoff.Base > 0 {
+		r.way.set("backoff", (p.Backoff.Base / 2).String(), "the mean of a pause below base_interval")
+	}
+	for _, predicate := range p.Hosts {
+		if strings.HasSuffix(predicate.Name, "previous_hosts") {
+			r.way.set("retry-at", "other", "previous_hosts")
+		} else {
+			d.omit(r.line, "Envoy retry_host_predicate "+predicate.Name)
 		}
-		weights = append(weights, slices.Repeat([]string{weight}, len(e.List))...)
-	}
-	u.set("replicas", strconv.Itoa(max(1, len(weights))), "")
-	if slices.ContainsFunc(weights, func(w string) bool { return w != "1" }) {
-		u.set("weights", strings.Join(weights, ","), "0 has a lower priority")
-	}
-	d.leaveKeys(n, "@type", "name", "type", "lb_policy", "hosts", "load_assignment", "outlier_detection", "health_checks", "circuit_breakers", "connect_timeout", "typed_extension_protocol_options", "http2_protocol_options")
-	u.set("balance", cmp.Or(balancers[strings.ToUpper(c.Policy)], "round-robin"), "")
-	u.set("timeout", "15s", "Envoy's default")
-	if c.Outlier != nil {
-		u.outliers(c.Outlier.Errors, c.Outlier.Time)
-	}
-	for _, t := range c.Breakers.Thresholds[:min(1, len(c.Breakers.Thresholds))] {
-		u.connections(t.Connections, t.Requests, t.Pending)
-	}
-	if len(c.Checks) > 0 {
-		u.set("probe", cmp.Or(c.Checks[0].Interval, "10s"), "")
 	}
 }
 
-func (d *draft) listener(l *listener, n *yaml.Node) {
-	name := cmp.Or(l.Name, "envoy")
-	for i := 2; d.unit(serviceName(name)) != nil; i++ {
-		name = cmp.Or(l.Name, "envoy") + "-listener" + strconv.Itoa(i)
-	}
-	u := d.add(&unit{name: serviceName(name)})
-	u.set("replicas", "1", "")
-	u.set("timeout", "1m", "a guess: how long users wait")
-	d.leaveKeys(n, "@type", "name", "address", "filter_chains", "traffic_direction")
-	if l.Address.Kind == yaml.ScalarNode {
-		d.leave(l.Address.Line, "the address %s has the form of an old version: now it is socket_address: {address, port_value}", l.Address.Value)
-	}
-	for _, chain := range l.Chains {
-		if chain.TLS != nil {
-			d.leave(n.Line, "tls_context has the place of an old version: now it is the typed_config of transport_socket")
-		}
-		if u.secret = chain.Socket.Config.Require || chain.TLS != nil && chain.TLS.Require; u.secret {
-			u.set("tls", "true", "require_client_certificate")
-		}
-		for _, f := range chain.Filters {
-			if to := cmp.Or(f.Config.Cluster, f.Old.Cluster); to != "" {
-				u.route("/", serviceName(to), nil)
-			}
-			faults := d.filters(u, append(f.Config.Filters, f.Old.Filters...))
-			for _, host := range append(f.Config.Routes.Hosts, f.Old.Routes.Hosts...) {
-				for _, r := range host.Routes {
-					clusters := r.Route.Weighted.Clusters
-					if r.Route.Cluster != "" {
-						clusters = []weighted{{r.Route.Cluster, 1}}
-					}
-					var to []share
-					for _, c := range clusters {
-						if to = append(to, share{d.unit(serviceName(c.Name)), float64(c.Weight)}); to[len(to)-1].unit == nil {
-							d.leave(n.Line, "%s: the cluster %s does not exist", u.name, c.Name)
-							to = to[:len(to)-1]
-						}
-					}
-					w := weigh(to)
-					if w == nil {
-						continue
-					}
-					w.before, w.slow = faults.before, faults.slow
-					for _, m := range r.Route.Mirrors {
-						if to := d.unit(serviceName(m.Cluster)); to != nil {
-							w.mirror = append(w.mirror, share{to, 1})
-						}
-					}
-					u.route(cmp.Or(r.Match.Prefix, r.Match.Path), "", w)
-					for _, s := range w.to {
-						s.unit.setTime("timeout", r.Route.Timeout, "of its route")
-						if r.Route.Retry.Tries != nil {
-							s.unit.set("tries", strconv.Itoa(*r.Route.Retry.Tries+1), "")
-						}
-					}
+// conditions are the kinds of failures for each word of retry_on (source/common/router/retry_state_impl.cc).
+var conditions = map[string]string{
+	"5xx":                  "refused unreachable reset timeout 5xx",
+	"gateway-error":        "refused unreachable reset timeout 502 503 504",
+	"reset":                "refused unreachable reset timeout",
+	"connect-failure":      "refused unreachable",
+	"reset-before-request": "refused unreachable",
+	"retriable-4xx":        "409",
+	"refused-stream":       "", // no replica refuses a stream of HTTP/2
+	"":                     "",
+}
+
+// retryOn returns the kinds of failures for the conditions of Envoy.
+func (d *draft) retryOn(list string, statuses []int, line int) string {
+	var kinds []string
+	for word := range strings.SplitSeq(list, ",") {
+		word = strings.TrimSpace(word)
+		known, isKnown := conditions[word]
+		kinds = append(kinds, strings.Fields(known)...)
+		if word == "retriable-status-codes" {
+			for _, status := range statuses {
+				if status >= 400 && status < 600 {
+					kinds = append(kinds, fmt.Sprint(status))
 				}
 			}
+		} else if !isKnown {
+			d.omit(line, "retries on "+word)
 		}
 	}
-	if len(u.routes) == 0 {
-		d.leave(n.Line, "%s has no route, so it answers itself", u.name)
-	}
-	d.entries[u.name] = ""
-}
-
-// filters reads the filters that a request passes, and returns the steps of those that delay or abort it.
-func (d *draft) filters(u *unit, list []yaml.Node) (faults way) {
-	for _, n := range list {
-		var f filter
-		err := n.Decode(&f)
-		switch {
-		case strings.HasSuffix(f.Name, "router"):
-		case err == nil && strings.HasSuffix(f.Name, "fault"):
-			faults.delay(f.Config.Delay.Percentage.part(), f.Config.Delay.Time)
-			faults.abort(f.Config.Abort.Percentage.part())
-		case err == nil && strings.HasSuffix(f.Name, "local_ratelimit") && f.Config.Bucket.Most > 0:
-			b, fill := &f.Config.Bucket, 1
-			if b.Fill != nil {
-				fill = *b.Fill
-			}
-			every, _ := time.ParseDuration(b.Time)
-			limit, unit := int(time.Duration(fill)*time.Hour/max(every, time.Millisecond)), "/h"
-			if limit%3600 == 0 {
-				limit, unit = limit/3600, "/s"
-			}
-			limit = max(1, limit)
-			u.set("limit", strconv.Itoa(limit)+unit, "token_bucket")
-			u.set("burst", strconv.Itoa(max(1, 100*b.Most/limit))+"%", "")
-		default:
-			d.leave(n.Line, "the filter %s", f.Name)
-		}
-	}
-	return faults
-}
-
-func (f fraction) part() float64 {
-	of := map[string]float64{"TEN_THOUSAND": 1e4, "MILLION": 1e6}[f.Of]
-	return float64(f.Part) / cmp.Or(of, 100)
+	return kindsText(kinds)
 }

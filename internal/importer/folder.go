@@ -87,9 +87,9 @@ func (d *draft) readFolder(path string) error {
 // contents returns the files that can describe an application, and then the subfolders. A Go program has none of
 // these, so that its folder stands for the program and not for the manifests below it.
 func contents(entries []os.DirEntry) (names []string) {
-	for _, ending := range []string{".yaml", ".yml", ".json", ".jsonl", ".gz", ".conf"} {
+	for _, ending := range []string{".yaml", ".yml", ".json", ".jsonl", ".gz", ".conf", ".template"} {
 		for _, e := range entries {
-			if !e.IsDir() && textfile.Ext(e.Name()) == ending {
+			if !e.IsDir() && textfile.Ext(e.Name()) == ending && (ending != ".template" || nginxName.MatchString(e.Name())) {
 				names = append(names, e.Name())
 			}
 		}

@@ -21,8 +21,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/orrery-sim/orrery/internal/format"
 	"github.com/orrery-sim/orrery/internal/podspec"
 	"github.com/orrery-sim/orrery/internal/textfile"
@@ -70,11 +68,15 @@ func filesFor(system *scenarios.System, files disk, paths []string) ([]byte, err
 	for _, f := range slices.Concat(d.environments, d.later) {
 		f()
 	}
+	if err := d.placeProxies(); err != nil {
+		return nil, err
+	}
 	d.omitUnusedConfigMaps()
 	name := strings.TrimSuffix(filepath.Base(paths[0]), ".gz")
 	d.title = strings.Trim(notInName.ReplaceAllString(strings.ToLower(strings.TrimSuffix(name, filepath.Ext(name))), "-"), "-")
 	switch {
 	case !d.spans.Empty():
+		d.settleForTraces()
 		return d.writeTraced(system)
 	case len(d.units) == 0 && len(d.left) > 0:
 		return nil, fmt.Errorf("no service is left: %s", strings.Join(d.left, "\n  "))
@@ -115,6 +117,7 @@ type draft struct {
 
 	subsets map[string]map[string]string // labels of Istio's subsets, by host and name
 	virtual []virtual                    // services of Istio, with all their routes
+	proxies proxies
 }
 
 type other struct {
@@ -173,13 +176,6 @@ func (u *unit) set(key, value, why string) {
 		u.settings = append(u.settings, setting{})
 	}
 	u.settings[i] = setting{key, printable(value), cmp.Or(why, u.settings[i].why)}
-}
-
-// setTime adds a setting that is a time. In most tools, 0s means that there is no limit.
-func (u *unit) setTime(key, value, why string) {
-	if t, err := time.ParseDuration(value); err == nil && t > 0 {
-		u.set(key, value, why)
-	}
 }
 
 // replicas returns the setting replicas.
@@ -243,15 +239,6 @@ func printable(text string) string {
 	}, text)
 }
 
-// leaveKeys reports the fields of a mapping that are not known.
-func (d *draft) leaveKeys(n *yaml.Node, known ...string) {
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		if key := n.Content[i]; !slices.Contains(known, key.Value) {
-			d.leave(key.Line, "%s", key.Value)
-		}
-	}
-}
-
 // unit returns the unit with a name, or the first one behind a service of Kubernetes.
 func (d *draft) unit(name string) *unit {
 	if i := slices.IndexFunc(d.units, func(u *unit) bool { return u.name == name }); i >= 0 {
@@ -278,8 +265,8 @@ func (d *draft) add(u *unit) *unit {
 // read adds what a file describes, if it is of a known kind.
 func (d *draft) read(path string, text []byte) error {
 	return textfile.Explain(d.readWith(path, func() error {
-		if textfile.Ext(path) == ".conf" {
-			return d.nginx(text)
+		if isNginx(path, text) {
+			return d.nginx(path, text)
 		}
 		if err := checkRendered(path, text); err != nil {
 			return err
@@ -316,6 +303,7 @@ func (d *draft) write() []byte {
 	b := &bytes.Buffer{}
 	fmt.Fprint(b, "users:\n")
 	victim := d.writeUsers(b)
+	d.settle()
 	slow := time.Duration(0)
 	for _, u := range d.units {
 		for _, w := range u.all() {
@@ -399,7 +387,7 @@ func (d *draft) writeUsers(b *bytes.Buffer) (first *unit) {
 	var unused []string
 	for _, u := range d.units {
 		why, isEntry := d.entries[u.name]
-		if !isEntry && called[u] {
+		if !isEntry && (called[u] || slices.Contains(d.proxies.idle, u)) {
 			continue
 		}
 		if u.is != "" && slices.ContainsFunc(d.units, func(other *unit) bool { return other.is == "" && other.load == "" }) {
@@ -409,7 +397,7 @@ func (d *draft) writeUsers(b *bytes.Buffer) (first *unit) {
 			continue
 		}
 		for i, request := range u.requests() {
-			if i < len(u.routes) && slices.Contains(u.routes[i].way.before, "fail") {
+			if i < len(u.routes) && u.routes[i].way.alwaysFails() {
 				d.left = append(d.left, fmt.Sprintf("users of %s.%s, because it always fails", u.name, request))
 				continue
 			}
@@ -458,7 +446,7 @@ func (u *unit) write(b *bytes.Buffer) {
 		return
 	}
 	for _, r := range u.routes {
-		fmt.Fprintf(b, "    %s: [%s]    # the CPU time is a guess\n", r.name, strings.Join(append([]string{"100us"}, r.way.steps()...), ", "))
+		r.write(b)
 	}
 	if len(u.routes) > 0 {
 		return

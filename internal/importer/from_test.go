@@ -55,9 +55,6 @@ func FuzzFiles(f *testing.F) {
 func TestBadFiles(t *testing.T) {
 	dir := t.TempDir()
 	for name, c := range map[string]struct{ text, want string }{
-		"a.conf": {"http { upstream x { server a; }", ":1: the file ends within a block"},
-		"b.conf": {"events {}\n}", ":2: unexpected }"},
-		"c.conf": {"events {}", ": there is no server and no upstream"},
 		"d.yaml": {"apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: many}", ":3: many, expected a number"},
 		"e.yaml": {"apiVersion: v1\nkind: ConfigMap", ""},
 		"f.yaml": {"a: [", ":1:1: did not find expected node content"},

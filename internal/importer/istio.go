@@ -4,131 +4,75 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 )
 
-// What matters here of Istio's objects, and of an HTTPRoute of Kubernetes.
+// The parts of a VirtualService that the model uses.
 type (
 	virtualService struct {
 		Hosts, Gateways []string
-		HTTP, TCP, TLS  []rule
+		HTTP, TCP, TLS  []yaml.Node
 	}
 	rule struct {
+		Name, Rewrite, Headers noEffect
+		CORS                   noEffect `yaml:"corsPolicy"`
+
 		Match   []match
 		Route   []destination
-		Timeout string
-		Retries struct {
-			Attempts *int
-			Timeout  string `yaml:"perTryTimeout"`
+		Timeout span
+		Retries *struct {
+			Attempts int
+			Timeout  span   `yaml:"perTryTimeout"`
+			On       string `yaml:"retryOn"`
+			Backoff  span
+			Others   *bool `yaml:"retryIgnorePreviousHosts"`
 		}
 		Fault struct {
 			Delay struct {
 				part `yaml:",inline"`
-				Time string `yaml:"fixedDelay"`
+				Time span `yaml:"fixedDelay"`
 			}
-			Abort part
+			Abort struct {
+				part   `yaml:",inline"`
+				Status int `yaml:"httpStatus"`
+			}
 		}
 		Mirror     place
 		MirrorPart *part `yaml:"mirrorPercentage"`
-		Mirrors    []struct {
-			Destination place
-			Part        *part `yaml:"percentage"`
-		}
+		Mirrors    []mirror
 
-		node yaml.Node
+		line  int
+		isTCP bool
 	}
+	mirror struct {
+		Destination place
+		Part        *part `yaml:"percentage"`
+	}
+	// match only names a route, which gets its own users. The values of headers can be secrets.
 	match struct {
-		URI     map[string]string
-		Headers map[string]map[string]string
+		URI                map[string]string
+		Headers            map[string]noEffect
+		Name, Port, Method noEffect
+		Authority, Scheme  noEffect
+		Query              noEffect `yaml:"queryParams"`
+		Case               noEffect `yaml:"ignoreUriCase"`
+		SNI                noEffect `yaml:"sniHosts"`
 	}
 	destination struct {
 		Destination place
-		Weight      int
+		Weight      float64
+		Headers     noEffect
 	}
-	place struct{ Host, Subset string }
-
-	httpRoute struct {
-		Parents []struct{ Kind string } `yaml:"parentRefs"`
-		Rules   []yaml.Node
-	}
-	httpRule struct {
-		Matches []struct {
-			Path    struct{ Value string }
-			Headers []struct{ Name, Value string }
-		}
-		Backends []struct {
-			Name   string
-			Weight *int
-		} `yaml:"backendRefs"`
-		Timeouts struct{ Request string }
-		Filters  []struct {
-			Mirror struct {
-				Backend struct{ Name string } `yaml:"backendRef"`
-				Percent *float64
-			} `yaml:"requestMirror"`
-		}
-	}
-
-	destinationRule struct {
-		Host    string
-		Policy  trafficPolicy `yaml:"trafficPolicy"`
-		Subsets []struct {
-			Name   string
-			Labels map[string]string
-			Policy trafficPolicy `yaml:"trafficPolicy"`
-		}
-	}
-	trafficPolicy struct {
-		Balancer struct {
-			Simple string
-			Hash   yaml.Node `yaml:"consistentHash"`
-		} `yaml:"loadBalancer"`
-		Outlier *struct {
-			Errors *int   `yaml:"consecutive5xxErrors"`
-			Old    *int   `yaml:"consecutiveErrors"`
-			Time   string `yaml:"baseEjectionTime"`
-		} `yaml:"outlierDetection"`
-		Pool struct {
-			TCP struct {
-				Connections *int `yaml:"maxConnections"`
-			}
-			HTTP struct {
-				Pending  *int `yaml:"http1MaxPendingRequests"`
-				Requests *int `yaml:"http2MaxRequests"`
-			}
-		} `yaml:"connectionPool"`
-	}
-
-	selector struct {
-		Labels map[string]string `yaml:"matchLabels"`
-	}
-	peerAuthentication struct {
-		Selector selector
-		TLS      struct{ Mode string } `yaml:"mtls"`
-	}
-	authorizationPolicy struct {
-		Selector selector
-		Action   string
-		Rules    []struct {
-			From []struct {
-				Source struct{ Principals []string }
-			}
-		}
+	place struct {
+		Host, Subset string
+		Port         noEffect
 	}
 )
-
-// UnmarshalYAML implements [yaml.Unmarshaler]. It keeps the lines.
-func (r *rule) UnmarshalYAML(n *yaml.Node) error {
-	type plain rule
-	err := n.Decode((*plain)(r))
-	r.node = *n
-	return err
-}
 
 // part is a share in percent, which has the form {value: 10} or, in old files, {percent: 10}.
 type part struct {
@@ -137,7 +81,7 @@ type part struct {
 	Percentage struct{ Value float64 }
 }
 
-func (p part) share() float64 { return cmp.Or(p.Value, p.Percent, p.Percentage.Value) / 100 }
+func (p part) share() float64 { return min(1, cmp.Or(p.Value, p.Percent, p.Percentage.Value)/100) }
 
 // virtual is a service with routes of its own. Other services take one of them, a gateway has all.
 type virtual struct {
@@ -147,57 +91,57 @@ type virtual struct {
 	outside bool // users get there through a gateway
 }
 
-func decode[T any](n *yaml.Node) (T, error) {
-	var o struct{ Spec T }
-	err := n.Decode(&o)
-	return o.Spec, err
+// specOf decodes the spec of an object, and reports the fields that its type lacks.
+func specOf[T any](d *draft, n *yaml.Node, kind string) (*T, error) {
+	var o struct {
+		Version                noEffect `yaml:"apiVersion"`
+		Kind, Metadata, Status noEffect
+		Spec                   T
+	}
+	return &o.Spec, d.decode(n, &o, kind)
 }
 
 // istio reads an object that says how requests travel. It returns false if it is of another kind.
 func (d *draft) istio(o *object, n *yaml.Node) (isKnown bool, err error) {
 	var apply func()
-	switch o.Kind {
+	switch name, namespace := o.Metadata.Name, o.Metadata.Namespace; o.Kind {
 	case "VirtualService":
-		v, e := decode[virtualService](n)
-		err, apply = e, func() { d.virtualService(&v, o.Metadata.Name) }
+		apply, err = d.readVirtualService(n, name)
 	case "HTTPRoute":
-		r, e := decode[httpRoute](n)
-		err, apply = e, func() { d.httpRoute(&r, o.Metadata.Name) }
+		apply, err = d.readHTTPRoute(n, name)
 	case "DestinationRule":
-		r, e := decode[destinationRule](n)
-		for _, s := range r.Subsets {
-			d.subsets[hostName(r.Host)+" "+s.Name] = s.Labels
-		}
-		err, apply = e, func() {
-			d.policy(&r.Policy, place{r.Host, ""}, n.Line)
-			for _, s := range r.Subsets {
-				d.policy(&s.Policy, place{r.Host, s.Name}, n.Line)
-			}
-		}
-	case "Gateway":
-		return true, nil // its routes say more
+		apply, err = d.readDestinationRule(n)
 	case "PeerAuthentication":
-		a, e := decode[peerAuthentication](n)
-		err, apply = e, func() {
-			for _, u := range d.units {
-				if u.is == "" && a.TLS.Mode == "STRICT" && a.Selector.has(u) {
-					u.set("tls", "true", o.Kind)
-				}
-			}
-		}
+		apply, err = d.readPeerAuthentication(n, namespace)
 	case "AuthorizationPolicy":
-		a, e := decode[authorizationPolicy](n)
-		err, apply = e, func() { d.authorize(&a, n.Line) }
+		apply, err = d.readAuthorizationPolicy(n, namespace)
+	case "Gateway": // its routes say more
+		apply = func() {}
+		_, err = specOf[gatewaySpec](d, n, o.Kind)
 	default:
 		return false, nil
 	}
-	file := d.file
-	d.later = append(d.later, func() { d.file = file; apply() })
+	if err == nil {
+		d.proxies.meshed = d.proxies.meshed || !strings.HasPrefix(o.APIVersion, "gateway.networking.k8s.io/")
+		d.later = append(d.later, d.inFile(apply))
+	}
 	return true, err
 }
 
-// has reports whether it selects a unit. Without labels, it selects all.
-func (s *selector) has(u *unit) bool { return len(s.Labels) == 0 || u.selected(s.Labels) }
+func (d *draft) readVirtualService(n *yaml.Node, name string) (apply func(), err error) {
+	v, err := specOf[virtualService](d, n, "VirtualService")
+	var rules []*rule
+	for i, one := range slices.Concat(v.HTTP, v.TCP, v.TLS) {
+		r := &rule{line: one.Line, isTCP: i >= len(v.HTTP)}
+		rules, err = append(rules, r), cmp.Or(err, d.decode(&one, r, "VirtualService route"))
+		for _, to := range r.Route { // until a DestinationRule says more, a subset has only a name
+			if key := hostName(to.Destination.Host) + " " + to.Destination.Subset; to.Destination.Subset != "" && d.subsets[key] == nil {
+				d.subsets[key] = map[string]string{"subset": to.Destination.Subset}
+			}
+		}
+	}
+	return func() { d.virtualService(name, v.Hosts, v.Gateways, rules) }, err
+}
 
 // hostName returns the name of a service, which can be given as orders.default.svc.cluster.local.
 func hostName(host string) string {
@@ -229,235 +173,123 @@ func (d *draft) pods(to place, line int) *way {
 // guess adds a unit for each subset of a service that no file describes.
 func (d *draft) guess(service string) *way {
 	var pods []share
+	add := func(name string, labels map[string]string) {
+		u := d.invent(name)
+		u.set("replicas", "1", "a guess: the files only name it")
+		u.labels, pods = labels, append(pods, share{u, 1})
+	}
 	for _, key := range slices.Sorted(maps.Keys(d.subsets)) {
 		if host, subset, _ := strings.Cut(key, " "); host == service {
-			pods = append(pods, share{d.add(&unit{name: serviceName(service + "-" + subset), labels: d.subsets[key]}), 1})
+			add(service+"-"+subset, d.subsets[key])
 		}
 	}
 	if pods == nil {
-		pods = []share{{d.add(&unit{name: service}), 1}}
-	}
-	for _, s := range pods {
-		s.unit.set("replicas", "1", "a guess: the files only name it")
+		add(service, nil)
 	}
 	d.services[service] = weigh(pods)
 	return d.services[service]
 }
 
-func (d *draft) virtualService(v *virtualService, name string) {
-	x := virtual{name: name, outside: slices.ContainsFunc(v.Gateways, func(g string) bool { return g != "mesh" })}
-	for _, r := range slices.Concat(v.HTTP, v.TCP, v.TLS) {
-		d.leaveKeys(&r.node, "name", "match", "route", "timeout", "retries", "fault", "mirror", "mirrors", "mirrorPercentage", "rewrite", "headers", "corsPolicy")
-		w, path := d.follow(&r), "/"
+func (d *draft) virtualService(name string, hosts, gateways []string, rules []*rule) {
+	x := virtual{name: name, outside: slices.ContainsFunc(gateways, func(g string) bool { return g != "mesh" })}
+	isSettled := false // a route takes all remaining requests
+	for _, r := range rules {
+		w, path := d.follow(r), "/"
 		if w == nil {
 			continue
 		}
 		if len(r.Match) > 0 {
 			path = r.Match[0].path()
 		}
-		x.routes = append(x.routes, route{name: path, at: fmt.Sprintf("%s:%d", d.file, r.node.Line), way: w})
-		if x.inside == nil || path == "/" {
+		x.routes = append(x.routes, route{name: path, at: fmt.Sprintf("%s:%d", d.file, r.line), way: w})
+		if x.inside == nil || path == "/" && !isSettled {
 			x.inside = w
 		}
+		isSettled = isSettled || len(r.Match) == 0
 	}
-	if len(v.Gateways) > 0 && !slices.Contains(v.Gateways, "mesh") {
+	if len(gateways) > 0 && !slices.Contains(gateways, "mesh") {
 		x.inside = nil
 	}
 	if x.inside != nil {
-		for _, host := range v.Hosts {
+		for _, host := range hosts {
 			d.routes[hostName(host)] = x.inside
 		}
 	}
 	d.virtual = append(d.virtual, x)
 }
 
-// path returns the path or the header of a match.
+// path returns the path of a match, or the name of its header.
 func (m *match) path() string {
-	for _, uri := range m.URI { // order-free: there is one
+	if uri := cmp.Or(m.URI["exact"], m.URI["prefix"], m.URI["regex"]); uri != "" && (uri != "/" || len(m.Headers) == 0) {
 		return uri
 	}
-	for _, key := range slices.Sorted(maps.Keys(m.Headers)) {
-		for _, value := range m.Headers[key] { // order-free: there is one
-			return key + " " + value
-		}
-	}
-	return "/"
+	return append(slices.Sorted(maps.Keys(m.Headers)), "/")[0]
 }
 
-// follow returns the way of a rule's requests, and sets how callers wait for them.
+// follow returns the way of a rule's requests, or nil if it passes none on.
 func (d *draft) follow(r *rule) *way {
 	var to []share
 	for _, one := range r.Route {
 		if len(r.Route) == 1 {
 			one.Weight = 100
 		}
-		for _, s := range d.pods(one.Destination, r.node.Line).to {
-			to = append(to, share{s.unit, float64(s.part * float64(one.Weight))})
+		d.proxies.routed = append(d.proxies.routed, d.pods(place{Host: one.Destination.Host}, r.line))
+		for _, s := range d.pods(one.Destination, r.line).to {
+			to = append(to, share{s.unit, float64(s.part * one.Weight)})
 		}
 	}
 	w := weigh(to)
 	if w == nil {
 		return nil
 	}
-	w.delay(r.Fault.Delay.share(), r.Fault.Delay.Time)
-	w.abort(r.Fault.Abort.share())
-	mirror := func(to place, p *part) {
-		if to.Host != "" && (p == nil || p.share() > 0) {
-			for _, s := range d.pods(to, r.node.Line).to {
-				if p != nil {
-					s.part = float64(s.part * p.share())
-				}
-				w.mirror = append(w.mirror, s)
+	w.delay(r.Fault.Delay.share(), time.Duration(r.Fault.Delay.Time))
+	w.abort(r.Fault.Abort.share(), r.Fault.Abort.Status)
+	for _, m := range append([]mirror{{r.Mirror, r.MirrorPart}}, r.Mirrors...) {
+		if part := valueOr(m.Part, part{Value: 100}).share(); m.Destination.Host != "" && part > 0 {
+			for _, s := range d.pods(m.Destination, r.line).to {
+				w.mirror = append(w.mirror, share{s.unit, float64(s.part * part)})
 			}
 		}
 	}
-	mirror(r.Mirror, r.MirrorPart)
-	for _, m := range r.Mirrors {
-		mirror(m.Destination, m.Part)
+	if r.Timeout > 0 {
+		w.set("deadline", r.Timeout.String(), "timeout of its route, for all tries")
 	}
-	for _, s := range w.to {
-		s.unit.setTime("deadline", r.Timeout, "of its route")
-		s.unit.setTime("timeout", cmp.Or(r.Retries.Timeout, r.Timeout), "")
-		if n := r.Retries.Attempts; n != nil {
-			s.unit.set("tries", strconv.Itoa(*n+1), "")
-		}
-	}
+	d.retries(r, w)
 	return w
 }
 
-// httpRoute reads the newer form of a VirtualService.
-func (d *draft) httpRoute(h *httpRoute, name string) {
-	v := virtualService{Gateways: []string{"gateway"}}
-	for _, p := range h.Parents {
-		if p.Kind == "Service" {
-			v.Gateways = nil
-		}
-	}
-	for _, n := range h.Rules {
-		var r httpRule
-		if err := n.Decode(&r); err != nil {
-			d.leave(n.Line, "%v", err)
-			continue
-		}
-		d.leaveKeys(&n, "name", "matches", "backendRefs", "timeouts", "filters")
-		one := rule{Timeout: r.Timeouts.Request, node: yaml.Node{Line: n.Line}}
-		for _, m := range r.Matches {
-			to := match{URI: map[string]string{}, Headers: map[string]map[string]string{}}
-			if m.Path.Value != "" {
-				to.URI["prefix"] = m.Path.Value
-			}
-			for _, h := range m.Headers {
-				to.Headers[h.Name] = map[string]string{"exact": h.Value}
-			}
-			one.Match = append(one.Match, to)
-		}
-		for _, b := range r.Backends {
-			weight := 1
-			if b.Weight != nil {
-				weight = *b.Weight
-			}
-			one.Route = append(one.Route, destination{place{b.Name, ""}, weight})
-		}
-		for _, f := range r.Filters {
-			if one.Mirror.Host = cmp.Or(f.Mirror.Backend.Name, one.Mirror.Host); f.Mirror.Percent != nil {
-				one.MirrorPart = &part{Value: *f.Mirror.Percent}
-			}
-		}
-		v.HTTP = append(v.HTTP, one)
-	}
-	d.virtualService(&v, name)
-}
-
-// openGateway adds the gateway through which users get to services with routes, unless other services call these.
-func (d *draft) openGateway(hasUsers bool) {
-	called := d.called()
-	for _, v := range d.virtual {
-		isCalled := v.inside != nil && called[v.inside.to[0].unit]
-		for _, r := range v.routes {
-			switch {
-			case hasUsers && (v.outside || !isCalled):
-				d.gateway().route(cmp.Or(strings.Trim(r.name, "/"), v.name), "", r.way)
-			case isCalled && r.way != v.inside:
-				d.left = append(d.left, fmt.Sprintf("%s: %s: the route for %s, because nothing says which calls between services match", r.at, v.name, r.name))
-			}
-		}
-	}
-}
-
-func (d *draft) gateway() *unit {
-	d.entries["gateway"] = ""
-	u := d.unit("gateway")
-	if u == nil {
-		u = d.add(&unit{name: "gateway"})
-		u.set("replicas", "1", "")
-		u.set("timeout", "1m", "a guess: how long users wait")
-	}
-	return u
-}
-
-// door returns the service and the request that users call on a way. Only a gateway can divide their requests.
-func (d *draft) door(name string, w *way) (*unit, string) {
-	if u := w.to[0].unit; len(w.to) == 1 && len(w.before)+len(w.mirror) == 0 {
-		return u, u.requests()[0]
-	}
-	u := d.gateway()
-	u.route(name, "", w)
-	return u, u.routes[len(u.routes)-1].name
-}
-
-func (d *draft) policy(p *trafficPolicy, to place, line int) {
-	balance := balancers[p.Balancer.Simple]
-	if !p.Balancer.Hash.IsZero() {
-		balance = "hash"
-	}
-	if reflect.ValueOf(*p).IsZero() {
-		return // else a subset without a policy would have to exist
-	}
-	for _, s := range d.pods(to, line).to {
-		if balance != "" {
-			s.unit.set("balance", balance, "")
-		}
-		s.unit.connections(p.Pool.TCP.Connections, p.Pool.HTTP.Requests, p.Pool.HTTP.Pending)
-		if o := p.Outlier; o != nil {
-			s.unit.outliers(cmp.Or(o.Errors, o.Old), o.Time)
-		}
-	}
-}
-
-// authorize lets only the callers of a policy use the services that it selects.
-func (d *draft) authorize(a *authorizationPolicy, line int) {
-	if a.Action != "" && a.Action != "ALLOW" {
-		d.leave(line, "AuthorizationPolicy: action %s", a.Action)
+// retries reads the retries of a rule (ConvertPolicy in pilot/pkg/networking/core/route/retry/retry.go).
+func (d *draft) retries(r *rule, w *way) {
+	p := r.Retries
+	switch {
+	case r.isTCP:
+		w.set("tries", "1", "TCP")
+		return
+	case p == nil:
+		return
+	case p.Attempts <= 0:
+		w.set("tries", "1", "retries without attempts")
 		return
 	}
-	for _, u := range d.units {
-		if u.is != "" || !a.Selector.has(u) {
-			continue
-		}
-		u.set("tls", "true", "AuthorizationPolicy")
-		if u.allowed == nil {
-			u.allowed = []string{}
-		}
-		for _, r := range a.Rules {
-			if len(r.From) == 0 {
-				u.allowed = append(u.allowed, "any")
-			}
-			for _, from := range r.From {
-				for _, name := range from.Source.Principals {
-					u.allowed = append(u.allowed, d.identity(name[strings.LastIndex(name, "/")+1:]))
-				}
+	w.set("tries", triesText(min(p.Attempts, 100)+1), "")
+	if p.Timeout > 0 {
+		w.set("timeout", p.Timeout.String(), "perTryTimeout")
+	}
+	if p.On != "" {
+		words, statuses := []string{"retriable-status-codes"}, []int(nil)
+		for word := range strings.SplitSeq(p.On, ",") {
+			if status, err := strconv.Atoi(strings.TrimSpace(word)); err == nil {
+				statuses = append(statuses, status)
+			} else {
+				words = append(words, word)
 			}
 		}
+		w.set("retry-on", d.retryOn(strings.Join(words, ","), statuses, r.line), "")
 	}
-}
-
-// identity returns the name of the service that runs with an account of Kubernetes.
-func (d *draft) identity(account string) string {
-	if account == "*" {
-		return "any"
+	if p.Backoff > 0 {
+		w.set("backoff", (p.Backoff / 2).String(), "the mean of a pause below backoff")
 	}
-	if i := slices.IndexFunc(d.units, func(u *unit) bool { return u.account == account }); i >= 0 {
-		return d.units[i].name
+	if !valueOr(p.Others, true) {
+		w.set("retry-at", "any", "retryIgnorePreviousHosts")
 	}
-	return "gateway,users" // they call instead of a service that no file describes
 }

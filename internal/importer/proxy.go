@@ -1,277 +1,329 @@
 package importer
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"time"
 )
 
-// directive is one of nginx: its words, and what is in its braces.
-type directive struct {
-	words []string
-	line  int
-	block []directive
+// proxies are the configurations of nginx and Envoy, which wait until all other services are known, and the state of a mesh.
+type proxies struct {
+	nginx     []*nginxFile
+	included  []string // files that others include
+	listeners []*listener
+	clusters  []*cluster
+
+	gateway *unit
+	made    []*unit // because a proxy names them
+	meshed  bool    // all pods have a sidecar of Istio
+	ruled   []*way  // to the hosts of DestinationRules
+	routed  []*way  // to all pods of the hosts that have routes
+	idle    []*unit // no route gives them a share, so users do not call them
 }
 
-func (d *directive) name() string { return d.words[0] }
-
-// value returns the first parameter, or "".
-func (d *directive) value() string {
-	if len(d.words) < 2 {
-		return ""
+// placeProxies adds nginx and Envoy in front of the other services.
+func (d *draft) placeProxies() error {
+	err := d.placeNginx()
+	d.placeEnvoy()
+	if d.proxies.meshed && len(d.units) == 0 && d.spans.Empty() {
+		d.left = append(d.left, "objects of Istio without routes and policies for a host: import them together with the workloads")
 	}
-	return d.words[1]
+	return err
 }
 
-// arg returns the value of a parameter such as weight=5, or "".
-func (d *directive) arg(name string) string {
-	for _, w := range d.words[1:] {
-		if value, ok := strings.CutPrefix(w, name+"="); ok {
-			return value
-		}
+// source notes a file from which the draft comes.
+func (d *draft) source(file string) {
+	if !slices.Contains(d.sources, file) {
+		d.sources = append(d.sources, file)
 	}
-	return ""
 }
 
-var word = regexp.MustCompile(`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[;{}]|#[^\n]*|\n|[^\s;{}]+`)
-
-// parseNginx reads the grammar of nginx: words, and then a semicolon or a block.
-func parseNginx(text string) ([]directive, error) {
-	tokens, line := word.FindAllString(text, -1), 1
-	var block func(depth int) ([]directive, error)
-	block = func(depth int) (list []directive, err error) {
-		var d directive
-		for len(tokens) > 0 {
-			t := tokens[0]
-			tokens = tokens[1:]
-			switch {
-			case t == "\n":
-				line++
-			case t[0] == '#':
-			case depth > textfile.MaxDepth:
-				return nil, fmt.Errorf(":%d: nested deeper than the limit of %d levels", line, textfile.MaxDepth)
-			case t[0] != '"' && t[0] != '\'' && textfile.FirstInvisible(t) != "":
-				return nil, fmt.Errorf(":%d: %q has %s", line, t, textfile.FirstInvisible(t))
-			case t == "}":
-				if depth == 0 || d.words != nil {
-					return nil, fmt.Errorf(":%d: unexpected }", line)
-				}
-				return list, nil
-			case t == ";" || t == "{":
-				if d.words == nil {
-					return nil, fmt.Errorf(":%d: unexpected %s, expected a directive", line, t)
-				}
-				if t == "{" {
-					if d.block, err = block(depth + 1); err != nil {
-						return nil, err
-					}
-				}
-				list, d = append(list, d), directive{}
-			default:
-				if d.words == nil {
-					d.line = line
-				}
-				line += strings.Count(t, "\n")
-				d.words = append(d.words, strings.Trim(t, `"'`))
-			}
-		}
-		if depth > 0 || d.words != nil {
-			return nil, fmt.Errorf(":%d: the file ends within a block or a directive", line)
-		}
-		return list, nil
+// invent adds a unit that only the configuration of a proxy knows.
+func (d *draft) invent(name string) *unit {
+	u := &unit{name: serviceName(name)}
+	for i := 2; d.way(u.name) != nil || !canNameService(u.name); i++ {
+		u.name = serviceName(name) + strconv.Itoa(i)
 	}
-	return block(0)
-}
-
-// nginx reads a configuration of nginx: its upstreams, and the locations that pass requests to them.
-func (d *draft) nginx(text []byte) error {
-	list, err := parseNginx(string(text))
-	if err != nil {
-		return err
-	}
-	for _, x := range list {
-		if x.name() == "http" || x.name() == "stream" {
-			list = append(list, x.block...)
-		}
-	}
-	if !slices.ContainsFunc(list, func(x directive) bool { return x.name() == "server" || x.name() == "upstream" }) {
-		return errors.New(": there is no server and no upstream")
-	}
-	proxy := d.proxy("nginx")
-	rates := map[string]string{} // by zone
-	for _, x := range list {
-		switch x.name() {
-		case "upstream":
-			d.upstream(&x)
-		case "limit_req_zone":
-			name, _, _ := strings.Cut(x.arg("zone"), ":")
-			rates[name] = strings.ReplaceAll(x.arg("rate"), "r/", "/")
-		case "server":
-			d.server(proxy, "/", x.block, rates)
-		}
-	}
-	for _, proxy := range slices.Clone(d.units) {
-		for _, r := range proxy.routes {
-			if r.way == nil && d.unit(r.to) == nil {
-				u := d.add(&unit{name: r.to})
-				u.set("replicas", "1", "")
-				u.set("timeout", "60s", "proxy_read_timeout")
-			}
-		}
-	}
-	if len(proxy.routes) == 0 && len(d.units) > 1 {
-		d.units = slices.DeleteFunc(d.units, func(u *unit) bool { return u == proxy })
-	}
-	return nil
-}
-
-// ownSettings are directives that hold only for the location in which they stand.
-var ownSettings = []string{"limit_req", "proxy_cache_valid", "proxy_cache_lock"}
-
-// proxy adds nginx, or a part of it with settings of its own.
-func (d *draft) proxy(name string) *unit {
-	u := d.add(&unit{name: name})
 	u.set("replicas", "1", "")
-	u.set("timeout", "3m", "a guess: how long users wait")
+	d.proxies.made = append(d.proxies.made, u)
+	return d.add(u)
+}
+
+// described returns the way to a host, if a Compose file or a manifest describes it.
+func (d *draft) described(host string, from *unit) *way {
+	if !isHostName.MatchString(host) {
+		return nil
+	}
+	name := d.find(strings.Split(strings.TrimSuffix(host, "."), "."), from)
+	if name == "" || slices.Contains(d.proxies.made, d.way(name).to[0].unit) {
+		return nil
+	}
+	return cmp.Or(d.services[name], d.way(name))
+}
+
+var isHostName = regexp.MustCompile(`^[A-Za-z][\w-]*(\.[\w-]+)*\.?$`)
+
+// proxyUnit returns the unit that runs a proxy, and adds one if no file describes it. Without a telling name, it is the
+// service that depends only on hosts of the proxy.
+func (d *draft) proxyUnit(name, program string, hosts []string) *unit {
+	var behind []*unit
+	for _, host := range hosts {
+		if w := d.described(host, &unit{}); w != nil {
+			behind = append(behind, w.to[0].unit)
+		}
+	}
+	for _, test := range []func(u *unit) bool{
+		func(u *unit) bool { return u.name == serviceName(name) },
+		func(u *unit) bool { return strings.Contains(u.name, program) },
+		func(u *unit) bool {
+			return len(u.calls) > 0 && !slices.ContainsFunc(u.calls, func(to string) bool { return !slices.Contains(behind, d.unit(to)) })
+		},
+	} {
+		found := slices.DeleteFunc(slices.Clone(d.units), func(u *unit) bool {
+			return !test(u) || u.is != "" || u.load != "" || u.has("proxy") || slices.Contains(slices.Concat(behind, d.proxies.made), u)
+		})
+		if len(found) == 1 {
+			found[0].set("proxy", program, "a guess: this service runs "+d.file)
+			return found[0]
+		}
+	}
+	u := d.invent(name)
+	u.set("proxy", program, "")
 	return u
 }
 
-// upstream reads a group of servers.
-func (d *draft) upstream(x *directive) {
-	u := d.add(&unit{name: serviceName(x.value())})
-	balance, weights, fails, pause, down := "round-robin", []string(nil), "1", "10s", 0
-	for _, s := range x.block {
-		switch s.name() {
-		case "server":
-			if slices.Contains(s.words, "down") {
-				down++
-				continue
-			}
-			weight := s.arg("weight")
-			if slices.Contains(s.words, "backup") {
-				weight = "0"
-			} else if weight == "" {
-				weight = "1"
-			}
-			weights = append(weights, weight)
-			if s.arg("max_fails") != "" {
-				fails = s.arg("max_fails")
-			}
-			if t := s.arg("fail_timeout"); t != "" {
-				pause = seconds(t)
-			}
-		case "least_conn":
-			balance = "least-connections"
-		case "ip_hash", "hash":
-			balance = "hash"
-		case "random":
-			balance = "two-choices"
-		case "keepalive", "zone":
-		default:
-			d.leave(s.line, "%s", s.name())
-		}
-	}
-	if down > 0 {
-		d.leave(x.line, "%d servers of %s that are marked as down", down, u.name)
-	}
-	u.set("replicas", strconv.Itoa(max(1, len(weights))), "")
-	u.set("balance", balance, "")
-	if slices.ContainsFunc(weights, func(w string) bool { return w != "1" }) {
-		u.set("weights", strings.Join(weights, ","), "0 is a backup")
-	}
-	u.set("outlier", fails, "max_fails")
-	if fails != "0" {
-		u.set("eject-for", pause, "fail_timeout")
-	}
-	u.set("tries", strconv.Itoa(max(1, len(weights))), "proxy_next_upstream")
-	u.set("budget", "none", "nginx limits no retries")
-	u.set("panic", "none", "nginx has no such threshold")
-	u.set("timeout", "60s", "proxy_read_timeout")
+// has reports whether a unit has a setting.
+func (u *unit) has(key string) bool {
+	return slices.ContainsFunc(u.settings, func(s setting) bool { return s.key == key })
 }
 
-// seconds turns a time of nginx, whose unit can be missing, into a duration.
-func seconds(text string) string {
-	if strings.Trim(text, "0123456789") == "" {
-		return text + "s"
+// group is the servers behind a proxy: an upstream of nginx, or a cluster of Envoy.
+type group struct {
+	way    way
+	counts []int // the number of replicas behind each server, or nil if the servers do not correspond to replicas
+}
+
+// groupOf finds the units behind the hosts of a group, or adds one.
+func (d *draft) groupOf(name string, hosts []string, from *unit, line int) group {
+	var found []*way
+	for _, host := range hosts {
+		if w := d.described(host, from); w != nil && w.to[0].unit != from {
+			found = append(found, w)
+		}
+	}
+	if w := d.described(serviceName(name), from); found == nil && w != nil && w.to[0].unit != from {
+		return group{way: way{to: w.to}}
+	}
+	var units []*unit
+	for _, w := range found {
+		if !slices.Contains(units, w.to[0].unit) {
+			units = append(units, w.to[0].unit)
+		}
+	}
+	isPlain := !slices.ContainsFunc(units, func(u *unit) bool { return !u.composed || u.is != "" || u.has("proxy") })
+	switch {
+	case found == nil:
+	case len(found) == len(hosts) && len(units) == 1:
+		return group{way: way{to: found[0].to}}
+	case len(units) == len(hosts) && isPlain && d.spans.Empty():
+		return d.merge(name, units)
+	case len(found) == len(hosts):
+		d.leave(line, "the weights of the servers of %s, and failover between them, because they are different services", name)
+		var to []share
+		for _, w := range found {
+			to = append(to, w.to...)
+		}
+		return group{way: *weigh(to)}
+	default:
+		d.leave(line, "that %s is one of the servers of %s, because no file describes the others", units[0].name, name)
+	}
+	u := d.invent(name)
+	u.set("replicas", strconv.Itoa(max(1, len(hosts))), "")
+	return group{way{to: []share{{u, 1}}}, slices.Repeat([]int{1}, len(hosts))}
+}
+
+// merge replaces services of Compose, such as web1 and web2, by one service whose replicas they are.
+func (d *draft) merge(name string, units []*unit) group {
+	d.units = slices.DeleteFunc(d.units, func(u *unit) bool { return slices.Contains(units, u) })
+	all := d.invent(name)
+	d.proxies.made = d.proxies.made[:len(d.proxies.made)-1]
+	all.settings, all.why = units[0].settings, units[0].why
+	b, total := group{way: way{to: []share{{all, 1}}}}, 0
+	var names []string
+	for _, u := range units {
+		b.counts, total, names = append(b.counts, u.replicas()), total+u.replicas(), append(names, u.name)
+		all.calls, all.addresses = append(all.calls, u.calls...), append(all.addresses, u.addresses...)
+		delete(d.entries, u.name)
+		d.aliases[u.name] = all.name
+		for alias, to := range d.aliases { // order-free: each by itself
+			if to == u.name {
+				d.aliases[alias] = all.name
+			}
+		}
+	}
+	all.set("replicas", strconv.Itoa(total), "the services "+strings.Join(names, ", "))
+	return b
+}
+
+// set adds a setting to the units of a group. A store has no such settings.
+func (b group) set(key, value, why string) {
+	for _, s := range b.way.to {
+		if s.unit.is == "" {
+			s.unit.set(key, value, why)
+		}
+	}
+}
+
+// setEach adds a setting with a value for each server, unless all have the usual one.
+func (b group) setEach(key string, values []string, usual, why string) {
+	if !slices.ContainsFunc(values, func(v string) bool { return v != usual }) {
+		return
+	}
+	var each []string
+	for i, n := range b.counts {
+		each = append(each, slices.Repeat(values[i:i+1], n)...)
+	}
+	switch {
+	case key != "weights" && (each == nil || len(slices.Compact(slices.Clone(each))) == 1):
+		b.set(key, values[0], why)
+	case len(each) > 1:
+		b.set(key, strings.Join(each, ","), why)
+	}
+}
+
+// weightTexts returns weights within the limit of the setting. The weight 0 stays.
+func weightTexts(weights []int) (texts []string) {
+	const most = 1000
+	largest := float64(slices.Max(append([]int{most}, weights...)))
+	for _, w := range weights {
+		texts = append(texts, strconv.Itoa(max(min(w, 1), int(float64(w)*most/largest))))
+	}
+	return texts
+}
+
+// timeText returns a time without the zeros of 1h0m0s. A very long time is 0s, which means no limit.
+func timeText(t time.Duration) string {
+	if t > 5000*time.Hour {
+		return "0s"
+	}
+	text := t.String()
+	if t >= time.Minute && t%time.Minute == 0 {
+		text = strings.TrimSuffix(text, "0s")
+	}
+	if t >= time.Hour && t%time.Hour == 0 {
+		text = strings.TrimSuffix(text, "0m")
 	}
 	return text
 }
 
-// server reads the directives of a server and its locations.
-func (d *draft) server(proxy *unit, path string, block []directive, rates map[string]string) {
-	to := "" // "" is all
-	if i := slices.IndexFunc(block, func(x directive) bool { return x.name() == "proxy_pass" }); i >= 0 {
-		to = upstreamOf(&block[i])
+// rateText returns a rate such as 10/s, in the smallest unit that gives a whole number.
+func rateText(requests int, per time.Duration) string {
+	const most = 1_000_000
+	n, unit := float64(requests)*float64(time.Second)/float64(per), "s"
+	for _, next := range []string{"m", "h"} {
+		if n != float64(int(n)) && n < most/60 {
+			n, unit = float64(n*60), next
+		}
 	}
-	for _, x := range block {
-		switch x.name() {
-		case "location":
-			path, own := x.words[len(x.words)-1], proxy
-			if slices.ContainsFunc(x.block, func(x directive) bool { return slices.Contains(ownSettings, x.name()) }) {
-				own = d.proxy("nginx-" + requestName(path)) // its settings are not for other paths
+	return fmt.Sprintf("%d/%s", max(1, int(min(most, n+0.5))), unit)
+}
+
+// triesText returns a number of tries within the limit of the setting.
+func triesText(tries int) string { return strconv.Itoa(max(1, min(tries, 100))) }
+
+// settle completes the settings of proxies, once all calls are known.
+func (d *draft) settle() {
+	var ways []*way
+	for _, u := range d.units {
+		ways = append(ways, u.all()...)
+	}
+	called := d.called()
+	hasUsers := func(u *unit) bool {
+		_, isEntry := d.entries[u.name]
+		return isEntry || !called[u] && !slices.Contains(d.proxies.idle, u)
+	}
+	d.dropStorePolicies(ways)
+	hoist(ways, hasUsers)
+	for _, u := range d.units {
+		if d.proxies.meshed && u.is == "" && len(u.all()) > 0 && !u.has("proxy") {
+			u.set("proxy", "istio", "its sidecar")
+		}
+		isDoor := hasUsers(u) || slices.ContainsFunc(d.units, func(from *unit) bool { return from.load != "" && from.callsUnit(u) })
+		if u.has("proxy") && isDoor && !u.has("timeout") {
+			u.set("timeout", "0s", "only the workload limits how long users wait")
+		}
+	}
+}
+
+func (u *unit) callsUnit(to *unit) bool {
+	return slices.ContainsFunc(u.all(), func(w *way) bool { return w.has(to) })
+}
+
+// onlyProxiesCall reports whether several described services stand behind proxies, and none of them calls another.
+func (d *draft) onlyProxiesCall() bool {
+	services := slices.DeleteFunc(slices.Clone(d.units), func(u *unit) bool {
+		return len(u.routes) > 0 || u.load != "" || slices.Contains(d.proxies.made, u)
+	})
+	return len(services) > 1 && !slices.ContainsFunc(services, func(u *unit) bool { return len(u.ways) > 0 })
+}
+
+// settleForTraces is like settle, for a draft whose calls come from traces. Such calls have no routes.
+func (d *draft) settleForTraces() {
+	var ways []*way
+	for _, u := range d.units {
+		if ways = append(ways, u.all()...); d.proxies.meshed && u.is == "" && !u.has("proxy") {
+			u.set("proxy", "istio", "its sidecar")
+		}
+	}
+	for _, v := range d.virtual {
+		for _, r := range v.routes {
+			ways = append(ways, r.way)
+		}
+	}
+	d.dropStorePolicies(ways)
+	hoist(ways, func(*unit) bool { return false })
+	for _, w := range ways {
+		if len(w.policy)+len(w.before)+len(w.after) > 0 {
+			d.left = append(d.left, "the own settings of a route to "+w.to[0].unit.name+", because traces do not say which calls take it")
+		}
+	}
+}
+
+func (d *draft) dropStorePolicies(ways []*way) {
+	for _, w := range ways {
+		if i := slices.IndexFunc(w.to, func(s share) bool { return s.unit.is != "" }); i >= 0 && w.policy != nil {
+			d.left = append(d.left, "the timeouts and retries of a route to the store "+w.to[i].unit.name)
+			w.policy = nil
+		}
+	}
+}
+
+// hoist moves each setting on which all routes to a service agree into that service.
+func hoist(ways []*way, hasUsers func(*unit) bool) {
+	differs := map[*way][]setting{}
+	for _, w := range ways {
+		for _, s := range w.policy {
+			isOwn := func(to share) bool {
+				return hasUsers(to.unit) || slices.ContainsFunc(ways, func(other *way) bool {
+					return other.has(to.unit) && other.value(s.key) != s.value
+				})
 			}
-			d.server(own, path, x.block, rates)
-		case "proxy_pass":
-			if strings.Contains(x.value(), "://$") {
-				d.leave(x.line, "proxy_pass %s: its value is known only to nginx", x.value())
-			} else {
-				proxy.route(path, to, nil)
-			}
-		case "limit_req":
-			rate, burst := rates[x.arg("zone")], x.arg("burst")
-			if rate == "" {
-				d.leave(x.line, "limit_req: there is no zone %q", x.arg("zone"))
+			if slices.ContainsFunc(w.to, isOwn) {
+				if !slices.Contains(differs[w], s) {
+					differs[w] = append(differs[w], s)
+				}
 				continue
 			}
-			proxy.set("limit", rate, "limit_req")
-			proxy.set("limit-per", "key", "")
-			if n, err := strconv.Atoi(burst); err == nil {
-				per, _ := strconv.Atoi(strings.TrimRight(rate, "/smh"))
-				proxy.set("burst", strconv.Itoa(100*(n+1)/max(1, per))+"%", "burst="+burst)
+			for _, to := range w.to {
+				to.unit.set(s.key, s.value, s.why)
 			}
-		case "proxy_cache_valid":
-			if code := x.value(); len(x.words) == 2 || code == "200" || code == "any" {
-				proxy.set("keep", seconds(x.words[len(x.words)-1]), "proxy_cache_valid")
-			}
-		case "proxy_cache_lock":
-			proxy.set("collapse", strconv.FormatBool(x.words[len(x.words)-1] == "on"), "proxy_cache_lock")
-		case "proxy_read_timeout", "proxy_next_upstream_tries":
-			d.later = append(d.later, func() { d.tune(proxy, to, x) })
-		case "listen", "server_name", "proxy_cache", "proxy_cache_key", "root", "index", "proxy_set_header", "proxy_http_version", "access_log", "error_log", "proxy_next_upstream", "proxy_connect_timeout":
-		default:
-			d.leave(x.line, "%s", strings.Join(x.words, " "))
 		}
 	}
-}
-
-// upstreamOf returns the name of the unit to which a proxy_pass such as http://backend:80/path leads.
-func upstreamOf(x *directive) string {
-	_, address, isURL := strings.Cut(x.value(), "://")
-	if !isURL {
-		address = x.value() // of a TCP proxy
-	}
-	address, _, _ = strings.Cut(address, "/")
-	address, port, _ := strings.Cut(address, ":")
-	if address == "localhost" || strings.Trim(address, "0123456789.") == "" {
-		return "backend" + port
-	}
-	return serviceName(address)
-}
-
-// tune changes a setting of the service with this name, or of all behind a proxy.
-func (d *draft) tune(proxy *unit, to string, x directive) {
-	key, value := "timeout", seconds(x.value())
-	if x.name() != "proxy_read_timeout" {
-		key, value = "tries", x.value()
-	}
-	for _, r := range proxy.routes {
-		if to == "" || r.to == to {
-			d.unit(r.to).set(key, value, "")
-		}
+	for _, w := range ways {
+		w.policy = differs[w]
 	}
 }

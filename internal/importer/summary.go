@@ -34,6 +34,9 @@ func (d *draft) summary() []string {
 	case len(d.units) > 1:
 		lines = []string{"No call was found, so failures cannot spread in this model. Import traces together with these files."}
 	}
+	if len(callers) > 0 && d.onlyProxiesCall() {
+		lines = append(lines, "No call was found behind the proxy, so failures cannot spread there. Import traces together with these files.")
+	}
 	return append(lines, d.leftSummary()...)
 }
 

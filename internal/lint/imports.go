@@ -99,7 +99,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"scenarios/compare", "github.com/HdrHistogram/hdrhistogram-go", "a histogram needs less memory than the latencies of thousands of runs"},
 	{"scenarios/...", "go.yaml.in/yaml/v3", "scenarios are read from YAML; use porcupine only through the checker"},
 	{"nodes/raft", "go.etcd.io/raft/v3 google.golang.org/protobuf", "it runs etcd's Raft library, whose messages are protobuf"},
-	{"internal/importer", "go.yaml.in/yaml/v3", "Kubernetes, Compose and Envoy use YAML"},
+	{"internal/importer", "go.yaml.in/yaml/v3 github.com/tufanbarisyildirim/gonginx", "it reads YAML, and the files of nginx"},
 	{"nodes/app", "go.yaml.in/yaml/v3", "an application stands in a scenario file, and its errors have a line and a column"},
 	{"nodes/program", "go.yaml.in/yaml/v3 github.com/tidwall/gjson", "scenario files describe programs, and name parts of their JSON answers"},
 	{"internal/wasm", "github.com/tetratelabs/wazero", "it runs users' programs as WebAssembly"},

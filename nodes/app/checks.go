@@ -46,8 +46,8 @@ type mutants struct {
 
 	KeepsOldAnswer bool `breaks:"A17: an answer that was on its way during a purge is kept" scenario:"cdn" check:"purged" seeds:"10"`
 
-	SharesOfRest        bool `breaks:"A18: a later share of a split applies to the remaining requests" scenario:"canary" check:"traffic-split" seeds:"2"`
-	InstanceIdleAtStart bool `breaks:"A19: a new instance counts as idle during its first request" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
+	SharesOfRest        bool `breaks:"A18: a share applies to the remaining requests" scenario:"canary" check:"traffic-split" seeds:"2"`
+	InstanceIdleAtStart bool `breaks:"A19: a new instance counts as idle" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
 
 	StaleCache        bool `breaks:"Kubernetes creates a pod again if it does not see the first one yet" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	RoundsUp          bool `breaks:"Kubernetes rounds up how many pods a rolling update may take away" scenario:"kubernetes" check:"rolling-update" seeds:"2"`

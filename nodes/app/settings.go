@@ -37,7 +37,7 @@ type settings struct {
 	Limiter    string  `default:"gcra" choices:"gcra token-bucket sliding-window fixed-window" help:"algorithm of the rate limit"`
 	Burst      percent `default:"10%" help:"share of the limit that may come at once, for gcra and token-bucket"`
 
-	Proxy string `default:"none" choices:"none nginx envoy istio" help:"the program that makes the calls of this service, with its own rules and defaults; istio is a sidecar"`
+	Proxy string `default:"none" choices:"none nginx envoy istio" help:"the program that makes the calls of this service, with its defaults"`
 
 	Timeout  time.Duration `default:"1s" min:"0s" help:"how long a caller waits for one try; 0s: no limit"`
 	Deadline time.Duration `default:"0s" min:"0s" help:"time for all tries together; the services below learn how much is left and stop in time; 0s: none"`
@@ -48,7 +48,7 @@ type settings struct {
 	Balance  string        `default:"two-choices" choices:"round-robin random least-connections two-choices peak-ewma hash shard" help:"how a caller chooses a replica; shard: each key is on one replica, and no other can answer"`
 	Weights  weights       `default:"1" help:"relative capacities of the replicas, such as 5,1,1, for round-robin, least-connections and two-choices; 0 is a backup, used if no other is healthy"`
 
-	ConnectTimeout  time.Duration `default:"0s" min:"0s" help:"how long a caller waits for a connection before timeout begins; 0s: timeout covers both"`
+	ConnectTimeout  time.Duration `default:"0s" min:"0s" help:"time to get a connection before timeout begins; 0s: timeout covers both"`
 	Keepalive       bool          `default:"true" help:"a caller uses its idle connections again"`
 	RetryOn         kinds         `default:"any" help:"failures that a caller retries: refused, unreachable, reset, timeout, 5xx, or a status"`
 	RetryAt         string        `default:"other" choices:"other any" help:"whether a retry avoids the replicas that were tried"`

@@ -23,6 +23,8 @@ static_resources:
                   - name: envoy.filters.http.local_ratelimit
                     typed_config:
                       token_bucket: {max_tokens: 100, tokens_per_fill: 50, fill_interval: 1s}
+                      filter_enabled: {default_value: {numerator: 100}}
+                      filter_enforced: {default_value: {numerator: 100}}
                   - name: envoy.filters.http.fault
                     typed_config:
                       delay: {fixed_delay: 200ms, percentage: {numerator: 5, denominator: HUNDRED}}
