@@ -33,11 +33,11 @@ func (m *measured) scene() *Scene {
 	s.arrange()
 	slices.SortStableFunc(s.Services, func(a, b Service) int {
 		return cmp.Or(
-			cmp.Compare(b.Health.rank(), a.Health.rank()), cmp.Compare(b.Total.Errors, a.Total.Errors),
+			a.Health.Compare(b.Health), cmp.Compare(b.Total.Errors, a.Total.Errors),
 			cmp.Compare(b.Total.Queue/longQueue, a.Total.Queue/longQueue), cmp.Compare(a.Layer, b.Layer), cmp.Compare(a.Row, b.Row),
 		)
 	})
-	s.Worst, s.Headline = s.worst(), s.headline()
+	s.Worst, s.Headline = time.Duration(s.Clients.Worst())*s.Every+s.Every/2, s.headline()
 	return s
 }
 
@@ -113,6 +113,7 @@ func (s *Scene) addCall(index int, a arrow) {
 	n := len(s.intervals)
 	for p := range purposes {
 		c := Call{From: a.from, To: a.to, Background: p != forClient, Calls: make([]int, n), Errors: make([]int, n), Retries: make([]int, n)}
+		c.index, c.purpose = index, p
 		var total tally
 		for i, in := range s.intervals {
 			if index < len(in.arrows) && in.arrows[index][p] != nil {
@@ -190,6 +191,20 @@ func (s *Scene) During(name string, from, to time.Duration) Numbers {
 	return s.sum(s.subjects[name], s.between(from, to), &tally{})
 }
 
+// CallsDuring is [Scene.During] for the calls from one service to another.
+func (s *Scene) CallsDuring(caller, callee string, from, to time.Duration) Numbers {
+	var sum tally
+	intervals := s.between(from, to)
+	if i := slices.IndexFunc(s.Calls, func(c Call) bool { return c.From == caller && c.To == callee }); i >= 0 {
+		for _, in := range intervals {
+			if c := &s.Calls[i]; c.index < len(in.arrows) {
+				sum.merge(in.arrows[c.index][c.purpose])
+			}
+		}
+	}
+	return sum.numbers(time.Duration(len(intervals)) * s.Every)
+}
+
 // Requests returns samples of the calls to a service or a replica, or of the requests of [Users]. They ended in the
 // intervals that overlap a period. Those that failed come first, then the slowest.
 func (s *Scene) Requests(name string, from, to time.Duration) []Request {
@@ -200,17 +215,6 @@ func (s *Scene) Requests(name string, from, to time.Duration) []Request {
 	slices.SortFunc(failed, func(a, b Request) int { return cmp.Compare(a.Event, b.Event) })
 	slices.SortFunc(slowest, func(a, b Request) int { return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.Event, b.Event)) })
 	return append(failed, slowest...)
-}
-
-// worst returns the middle of the interval with the most failed requests, or else with the highest latency.
-func (s *Scene) worst() time.Duration {
-	c, worst := &s.Clients, 0
-	for i := range c.Calls {
-		if cmp.Or(cmp.Compare(c.Errors[i], c.Errors[worst]), cmp.Compare(c.P99[i], c.P99[worst])) > 0 {
-			worst = i
-		}
-	}
-	return time.Duration(worst)*s.Every + s.Every/2
 }
 
 // headline says how many requests have failed, with which error, and where a queue was long.

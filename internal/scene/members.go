@@ -75,6 +75,8 @@ func wordAfter(e *sim.Event, n *sim.Node) Word {
 		return Stopping
 	case e.Kind != sim.KindCrash:
 		return Running
+	case n.Incarnation() == 0:
+		return NotStarted
 	case e.Text == "":
 		return Crashed
 	case e.Text == "exited":

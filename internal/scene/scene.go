@@ -51,6 +51,17 @@ type Series struct {
 	Queue   []int           `json:"queue"`
 }
 
+// Worst returns the index of the interval with the most errors, or else with the highest latency.
+func (s *Series) Worst() int {
+	worst := 0
+	for i := range s.Errors {
+		if s.Errors[i] > s.Errors[worst] || s.Errors[i] == s.Errors[worst] && s.P99 != nil && s.P99[i] > s.P99[worst] {
+			worst = i
+		}
+	}
+	return worst
+}
+
 // Numbers describe a period.
 type Numbers struct {
 	Calls   int           `json:"calls"` // with errors and retries
@@ -132,6 +143,9 @@ type Call struct {
 
 	Background bool `json:"background,omitempty"` // no request of a client needs these calls, or they have no answers
 	Back       bool `json:"back,omitempty"`       // it closes a cycle, so it points to an earlier layer
+
+	index   int // of the arrow
+	purpose purpose
 }
 
 // Period is the time in which a fault was active.
@@ -177,6 +191,9 @@ func (n Numbers) Health() Health {
 
 // longQueue is the length from which a queue is worth a mention.
 const longQueue = 20
+
+// Compare sorts the worst first.
+func (h Health) Compare(other Health) int { return other.rank() - h.rank() }
 
 // rank is higher for worse health.
 func (h Health) rank() int {

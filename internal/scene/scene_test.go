@@ -200,6 +200,17 @@ func TestStatesOfReplicas(t *testing.T) {
 	}
 }
 
+func TestPodsThatComeLaterAreReplicas(t *testing.T) {
+	w := watch(t, load(t, "app/kubernetes"), scenarios.Options{Until: 16 * time.Second}, 0)
+	web, late := w.Service("web"), w.During("web", 14*time.Second, 15*time.Second)
+	if len(web.Replicas) != 10 || len(web.Helpers) > 0 || web.Health != scene.Well || late.Calls == 0 {
+		t.Errorf("web is %s with %d replicas, the helpers %v and %+v at the end", web.Health, len(web.Replicas), web.Helpers, late)
+	}
+	if word := w.Replica("web-5").WordAt(9 * time.Second); word != scene.Stopped {
+		t.Errorf("web-5 is %s after SIGTERM, expected stopped", word)
+	}
+}
+
 func TestIntervalsGrowIfTheRunGoesOn(t *testing.T) {
 	const slow = "scenario: slow\nusers: {web.get: 100/s}\nworkload: {timeout: 1m}\nservices: {web: {timeout: 1m, get: [wait 30s]}}\n"
 	w := watch(t, parse(t, slow+"run: 200ms\nsettle: 0s\n"), scenarios.Options{}, 0)

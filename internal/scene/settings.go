@@ -25,8 +25,9 @@ type Setting struct {
 
 // Knobs with these prefixes are settings of services. The knob of one service can inherit from the knob for all.
 const (
-	forAll = "defaults."
-	forOne = "services."
+	forAll    = "defaults."
+	forOne    = "services."
+	inherited = "default" // the value that says so
 )
 
 // common are the settings that each service offers first.
@@ -42,7 +43,8 @@ func Settings(s *scenarios.Scenario, o scenarios.Options) ([]Setting, error) {
 	for i := range s.System.Knobs {
 		knobs[s.System.Knobs[i].Name] = &s.System.Knobs[i]
 	}
-	stated := statedKnobs(s, o)
+	stated, lesson := statedKnobs(s, o), taught(s)
+	known := map[[3]string][]string{} // choices: most services have the same
 	var first, others []Setting
 	for i := range s.System.Knobs {
 		k := &s.System.Knobs[i]
@@ -52,7 +54,7 @@ func Settings(s *scenarios.Scenario, o scenarios.Options) ([]Setting, error) {
 			x.Service, x.Label, _ = strings.Cut(rest, ".")
 			x.Help = strings.TrimPrefix(x.Help, x.Service+": ")
 			if all := knobs[forAll+x.Label]; all != nil {
-				if like = all; all.Check(x.Value) != nil && x.Value == "default" {
+				if like = all; x.Value == inherited {
 					x.Value = values[all.Name]
 				}
 			}
@@ -61,7 +63,16 @@ func Settings(s *scenarios.Scenario, o scenarios.Options) ([]Setting, error) {
 		}
 		x.Closed = len(like.Choices) > 0 || like.Flips()
 		x.Common = x.Stated || slices.Contains(common, x.Label)
-		x.Choices = slices.DeleteFunc(choices(s, like, x), func(value string) bool { return value != x.Value && k.Check(value) != nil })
+		same := [3]string{x.Label, x.Value, x.Help}
+		if known[same] == nil {
+			known[same] = slices.DeleteFunc(choices(like, x.Value), func(value string) bool { return value != x.Value && k.Check(value) != nil })
+		}
+		x.Choices = slices.Clip(known[same])
+		for _, value := range lesson[x.Name] {
+			if !slices.Contains(x.Choices, value) {
+				x.Choices = append(x.Choices, value)
+			}
+		}
 		if x.Stated {
 			first = append(first, x)
 		} else {
@@ -100,23 +111,23 @@ var (
 // amount is a whole number with a unit, such as 500/s.
 var amount = regexp.MustCompile(`^([0-9]{1,9})(%|/[a-z]+|)$`)
 
-// choices returns values for a setting: those of its lesson, and some around the present one.
-func choices(s *scenarios.Scenario, k *scenarios.Knob, x Setting) []string {
-	list := slices.Clone(k.Compare(x.Value))
+// choices returns the present value of a knob, and some around it.
+func choices(k *scenarios.Knob, now string) []string {
+	list := slices.Clone(k.Compare(now))
 	if k.Text != nil && len(k.Choices) == 0 {
-		if found := amount.FindStringSubmatch(x.Value); found != nil {
+		if found := amount.FindStringSubmatch(now); found != nil {
 			n, _ := strconv.Atoi(found[1]) // digits
-			list = []string{strconv.Itoa(n/2) + found[2], x.Value, strconv.Itoa(2*n) + found[2]}
+			list = []string{strconv.Itoa(n/2) + found[2], now, strconv.Itoa(2*n) + found[2]}
 		}
-		if !slices.Contains(noLimits, x.Value) {
+		if !slices.Contains(noLimits, now) {
 			list = append(list, noLimits...)
 		} else if i := slices.IndexFunc(limits, func(l []string) bool { return k.Check(l[0]) == nil }); i >= 0 {
 			list = append(list, limits[i]...)
 		}
-	} else if n, err := strconv.Atoi(x.Value); err == nil && n > 2 && k.Check(strconv.Itoa(n/2)) == nil {
+	} else if n, err := strconv.Atoi(now); err == nil && n > 2 && n%2 == 1 && k.Check(strconv.Itoa(n/2)) == nil {
 		list = append([]string{strconv.Itoa(n / 2)}, list...) // half of an odd number is no whole number
 	}
-	list = slices.Concat(list, taught(s)[x.Name], []string{x.Value})
+	list = append(list, now)
 	seen := map[string]bool{}
 	return slices.DeleteFunc(list, func(value string) bool {
 		repeated := seen[value]

@@ -104,8 +104,8 @@ func childrenOf(spans []*record.Span, root uint64) map[uint64][]*record.Span {
 	return children
 }
 
-// unfinished is the error of a span that was still open when the trace ended.
-const unfinished = "unfinished"
+// Unfinished is the error of a span that was still open when the trace ended.
+const Unfinished = "unfinished"
 
 // add adds a span and all below it.
 func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth int) {
@@ -113,8 +113,8 @@ func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth in
 		Event: s.ID &^ record.QueueBit, Depth: depth, Kind: s.Kind.String(), Node: s.Node, Peer: s.Peer, Name: s.Name, Title: s.Title(),
 		Start: s.Start, Took: s.Took(), Error: s.Error,
 	}
-	if strings.HasPrefix(row.Error, unfinished) {
-		row.Error = unfinished
+	if strings.HasPrefix(row.Error, Unfinished) {
+		row.Error = Unfinished
 	}
 	t.Spans = append(t.Spans, row)
 	below := children[s.ID]
@@ -134,7 +134,7 @@ func (t *Trace) origin() int {
 		parent, next := &t.Spans[found], found
 		for i := found + 1; i < len(t.Spans) && t.Spans[i].Depth > parent.Depth; i++ {
 			s := &t.Spans[i]
-			if s.Depth == parent.Depth+1 && s.Error != "" && s.Error != unfinished && s.Start+s.Took <= parent.Start+parent.Took {
+			if s.Depth == parent.Depth+1 && s.Error != "" && s.Error != Unfinished && s.Start+s.Took <= parent.Start+parent.Took {
 				next = i
 			}
 		}
@@ -162,7 +162,7 @@ func logsOf(rec *record.Run, spans []*record.Span) []Log {
 			}
 			logs = append(logs, line)
 		}
-		if s.Kind == record.SpanCall && s.Error != "" && !strings.HasPrefix(s.Error, unfinished) {
+		if s.Kind == record.SpanCall && s.Error != "" && !strings.HasPrefix(s.Error, Unfinished) {
 			logs = append(logs, Log{s.End, s.EndEvent, s.Node, "call of " + s.Name + " at " + s.Peer + " fails: " + s.Error, true})
 		}
 	}

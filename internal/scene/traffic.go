@@ -18,6 +18,7 @@ type traffic struct {
 	exchanges map[uint64][]call         // in flight, by the request of the client
 	failures  map[attempt]time.Duration // when a call has failed that may be repeated
 	votes     map[kind]int              // calls for clients, less the others
+	expired   time.Duration             // when old failures were last forgotten
 }
 
 func newTraffic() traffic {
@@ -47,7 +48,7 @@ type attempt struct {
 // dial is the name of the request that opens a connection.
 const dial = "connection"
 
-// retryWithin is the longest pause before a call that counts as a retry.
+// retryWithin is how long a failed call is remembered at least, to recognise its retry.
 const retryWithin = 30 * time.Second
 
 var (
@@ -61,6 +62,9 @@ func (w *Watcher) send(e *sim.Event) {
 		return
 	}
 	from, to := w.node(e.Node), w.node(e.Peer)
+	if w.measured.grouped < len(w.order) {
+		w.group()
+	}
 	if to == nil || to.helper || to.Client() || from.service == to.service {
 		return
 	}
@@ -197,5 +201,9 @@ func (w *Watcher) forget(n *watched) {
 
 // expire forgets the failures that nobody has retried.
 func (t *traffic) expire(now time.Duration) {
+	if now < t.expired+retryWithin {
+		return
+	}
+	t.expired = now
 	maps.DeleteFunc(t.failures, func(_ attempt, failed time.Duration) bool { return now-failed > retryWithin })
 }

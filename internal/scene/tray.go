@@ -129,3 +129,14 @@ func NextSend(rec *record.Run, after time.Duration) (at time.Duration, found boo
 	})
 	return at, found
 }
+
+// LastSend returns the last time before another at which a node sends a message to another node, or 0.
+func LastSend(rec *record.Run, before time.Duration) (at time.Duration) {
+	rec.Skim(rec.ByTime(before), false, int(rec.Events()), func(o record.Outline) bool {
+		if o.Kind == sim.KindSend && o.Node != o.Peer && o.At < before {
+			at = o.At
+		}
+		return at == 0
+	})
+	return at
+}

@@ -37,6 +37,7 @@ type measured struct {
 	every, to, end time.Duration
 	intervals      []*interval
 	members        []member
+	grouped        int // members whose service is known
 	arrows         []arrow
 	faults         faultLog
 }
@@ -47,7 +48,8 @@ type faultLog struct{ over, active, skipped []Period }
 // arrow is a pair of services.
 type arrow struct{ from, to string }
 
-// mostIntervals limits the intervals of the planned run. A run that lasts twice as long gets longer intervals.
+// mostIntervals limits the intervals of a run, unless they would be longer than a second. If there are twice as many, they
+// are joined in pairs. So a long run also has numbers soon, and when it is stopped early.
 const mostIntervals = 250
 
 // Watch measures a run, and leaves its hash as it is. Call it from [scenarios.Options.Observe], after the record has
@@ -56,10 +58,10 @@ func Watch(run *scenarios.Run, rec *record.Run) *Watcher {
 	length := run.Scenario.Run + run.Scenario.Settle
 	w := &Watcher{
 		run: run, record: rec, nodes: map[string]*watched{}, now: &interval{}, operations: map[uint64]Request{},
-		traffic: newTraffic(), measured: measured{every: Round(length / mostIntervals), end: length},
+		traffic: newTraffic(), measured: measured{every: min(Round(length/mostIntervals), time.Second), end: length},
 	}
 	w.due = w.measured.every
-	w.addNodes()
+	w.group()
 	run.World.Observe(w)
 	return w
 }
@@ -80,7 +82,7 @@ func Round(d time.Duration) time.Duration {
 func (w *Watcher) Scene() *Scene {
 	w.mu.Lock()
 	m, s := w.measured, w.latest
-	m.members = slices.Clone(m.members)
+	m.members = slices.Clone(m.members[:m.grouped])
 	w.mu.Unlock()
 	if s != nil {
 		return s
@@ -172,9 +174,8 @@ func (w *Watcher) node(name string) *watched {
 func (w *Watcher) addNodes() {
 	for _, added := range w.run.World.Nodes()[len(w.order):] {
 		n := &watched{Node: added, index: len(w.order)}
-		n.service, n.helper = serviceOf(added, w.run.Scenario.System.Name)
 		w.nodes[n.Name()], w.order = n, append(w.order, n)
-		m := member{name: n.Name(), service: n.service, client: n.Client(), helper: n.helper}
+		m := member{name: n.Name(), client: n.Client()}
 		if word := wordOf(added); word != NotStarted {
 			m.states = []State{{w.run.World.Now(), word}}
 		}
@@ -184,13 +185,27 @@ func (w *Watcher) addNodes() {
 	}
 }
 
+// group finds the services of new nodes. That waits until it is needed: a node can have events before it has labels.
+func (w *Watcher) group() {
+	if w.addNodes(); w.measured.grouped == len(w.order) {
+		return
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, n := range w.order[w.measured.grouped:] {
+		n.service, n.helper = serviceOf(n.Node, w.run.Scenario.System.Name)
+		w.measured.members[n.index].service, w.measured.members[n.index].helper = n.service, n.helper
+	}
+	w.measured.grouped = len(w.order)
+}
+
 // advance ends the intervals that are over at a time. Only the first of them has had events.
 func (w *Watcher) advance(now time.Duration) {
 	m := &w.measured
 	if now < w.due {
 		return
 	}
-	w.addNodes()
+	w.group()
 	w.countFailed()
 	w.expire(now)
 	intervals, every := append(slices.Clip(m.intervals), w.now), m.every

@@ -48,7 +48,7 @@ func describe(body any) (name, content string) {
 		}
 	}
 	if r := []rune(content); len(r) > mostRunes {
-		content = string(r[:mostRunes-1]) + "…"
+		content = strings.TrimRight(string(r[:mostRunes-1]), "0123456789") + "…" // a part of a number is another number
 	}
 	return name, content
 }
