@@ -34,10 +34,11 @@ func (p program) tuiCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "tui [SCENARIO]",
 		Short: "explore a run in the terminal: step back and forth, break things, ask why",
-		Long: `Explore a run in the terminal: what happened, told in sentences; the same run with another fault; and
-every event. Without a scenario, choose one from the list. In the player, ? shows the keys.
+		Long: `Explore a run in the terminal: what happened, told in sentences; the numbers of each service, down to a
+trace; the same run with another fault; and every event. Without a scenario, choose one in the gallery.
+In the player, ? shows the keys, and e opens the scenario in $EDITOR. Each change of its file gives a new run.
 
-You can undo your own faults, and save the run as a scenario file and a Go test.`,
+You can undo your own changes, and save the run as a scenario file and a Go test.`,
 		Example: p.examples(
 			example{"tui raft/leader-crash --at 6.2s", ""},
 		),

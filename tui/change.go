@@ -6,11 +6,10 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strconv"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/draw"
+	"github.com/orrery-sim/orrery/tui/internal/tray"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"
 	"github.com/orrery-sim/orrery/tui/tape"
@@ -45,7 +44,7 @@ var (
 // breakSomething offers faults that begin now, and the end of those that were added.
 func (m *Model) breakSomething() {
 	run := m.run()
-	var list []screen.Command
+	list := m.messageMoves()
 	do := func(fault string) func() { return func() { m.do(fault) } }
 	for _, e := range clusterFaults {
 		if _, err := m.parseFault(e.fault); err == nil { // not every system has a leader
@@ -80,6 +79,30 @@ func (m *Model) breakSomething() {
 			return screen.Command{Do: do(fault)}, err
 		},
 	})
+}
+
+// messageMoves offers the moves with the message of the event that is selected for debugging. If it has arrived, they
+// are made when it is sent.
+func (m *Model) messageMoves() (list []screen.Command) {
+	run := m.run()
+	message, found := run.Tape().Message(run.Tape().SendOf(run.Event()))
+	if !found || m.screens[m.shown].Name() != "debug" {
+		return nil
+	}
+	at := run.At()
+	if message.End != 0 && message.Ended <= at {
+		at = message.Sent
+	}
+	for _, pending := range tray.Pending(m, at) {
+		for _, move := range pending.Moves {
+			if pending.ID == message.Send {
+				name := fmt.Sprintf("%s message %d", move, pending.ID)
+				help := fmt.Sprintf("%s to %s: %s", pending.Name, pending.To, tray.Help[move])
+				list = append(list, screen.Command{Name: name, Help: help, Do: func() { tray.Make(m, at, move, pending) }})
+			}
+		}
+	}
+	return list
 }
 
 // editFault asks for a fault.
@@ -146,74 +169,6 @@ func (m *Model) faults() {
 		return
 	}
 	m.Choose("faults of this run", list)
-}
-
-// settings lists the seed, the mutant and the knobs, to change them.
-func (m *Model) settings() {
-	script := m.run().Script()
-	values, err := script.Base().Settings(script.Options())
-	if err != nil {
-		m.Fail(err)
-		return
-	}
-	seed := strconv.FormatUint(script.Seed, 10)
-	list := []screen.Command{{Name: "seed = " + seed, Help: "determines everything random in the run", Do: func() {
-		m.Ask("seed", seed, "a whole number", func(text string) error {
-			_, err := strconv.ParseUint(text, 10, 64)
-			if err != nil {
-				return fmt.Errorf("seed %q: expected a whole number from 0 to 18446744073709551615", text)
-			}
-			return nil
-		}, func(text string) {
-			script.Seed, _ = strconv.ParseUint(text, 10, 64)
-			m.Change(script, "seed "+text)
-		})
-	}}}
-	if len(script.Scenario.System.Mutants) > 0 {
-		list = append(list, screen.Command{Name: "mutant = " + cmp.Or(script.Mutant, script.Scenario.Mutant, scenarios.NoMutant), Help: "an injected bug that a check must catch", Do: m.mutants})
-	}
-	for i := range script.Scenario.System.Knobs {
-		if k := &script.Scenario.System.Knobs[i]; !k.Hidden || values[k.Name] != k.Default {
-			list = append(list, screen.Command{Name: k.Name + " = " + values[k.Name], Help: k.Help, Do: func() { m.turn(k, values[k.Name]) }})
-		}
-	}
-	m.Choose("settings", list)
-}
-
-// mutants lists the mutants of the system.
-func (m *Model) mutants() {
-	script := m.run().Script()
-	change := func(name string) func() {
-		return func() {
-			script.Mutant = name
-			m.Change(script, "mutant "+name)
-		}
-	}
-	list := []screen.Command{{Name: scenarios.NoMutant, Help: "the system as it should be", Do: change(scenarios.NoMutant)}}
-	for _, u := range script.Scenario.System.Mutants {
-		list = append(list, screen.Command{Name: u.Name, Help: "breaks: " + u.Breaks, Do: change(u.Name)})
-	}
-	m.Choose("mutant", list)
-}
-
-// turn asks for the value of a knob.
-func (m *Model) turn(k *scenarios.Knob, value string) {
-	set := func(value string) {
-		m.Change(m.run().Script().Turn(k.Name, value), k.Name+"="+value)
-	}
-	choices := k.Choices
-	if k.Flips() {
-		choices = []string{"true", "false"}
-	}
-	if choices == nil {
-		m.Ask(k.Name, value, k.Help, k.Check, set)
-		return
-	}
-	var list []screen.Command
-	for _, choice := range choices {
-		list = append(list, screen.Command{Name: choice, Do: func() { set(choice) }})
-	}
-	m.Choose(k.Name, list)
 }
 
 // save saves the run as a scenario file and a Go test.

@@ -3,9 +3,9 @@ package tui
 import (
 	"slices"
 
-	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/draw"
-	"github.com/orrery-sim/orrery/tui/play"
+	"github.com/orrery-sim/orrery/tui/internal/services"
+	"github.com/orrery-sim/orrery/tui/internal/tray"
 	"github.com/orrery-sim/orrery/tui/screen"
 )
 
@@ -16,7 +16,18 @@ func (m *Model) commands() []screen.Command {
 	if m.next != nil {
 		list = append(list, *m.next)
 	}
-	list = append(append(list, m.screens[m.shown].Commands()...), []screen.Command{
+	switch p := m.run().Latest().Progress(); {
+	case !p.Ended:
+		list = append(list, screen.Command{Key: "x", Name: "stop", Help: "stop the run, and keep what it has done", Do: m.run().Close})
+	case p.Report == nil && p.Err == nil:
+		again := func() { m.Change(m.run().Script(), "run again") }
+		list = append(list, screen.Command{Key: "x", Name: "run again", Help: "run the stopped run to its end", Do: again})
+	}
+	edit := screen.Command{Key: "e", Name: "edit", Help: "edit the scenario in $EDITOR; a built-in one is copied first", Do: m.edit}
+	if list = append(list, m.screens[m.shown].Commands()...); m.screens[m.shown].Name() == services.Name {
+		list = append(list, edit)
+	}
+	list = append(list, []screen.Command{
 		{Key: "a", Name: "break", Help: "break something now: any fault, such as the crash of a server", Do: m.breakSomething},
 		{Key: "b", Name: "what if", Help: "begin a second future here, to change it and compare both", Do: m.fork},
 	}...)
@@ -28,13 +39,16 @@ func (m *Model) commands() []screen.Command {
 		)
 	}
 	list = append(list, []screen.Command{
-		{Key: "u", Name: "undo", Help: "undo the last change", Do: m.undo},
+		{Key: "m", Name: "messages", Help: "stop time, and deliver, hold or drop the pending messages", Do: func() { m.Switch(tray.Name) }},
+		edit,
 		{Key: "s", Name: "save", Help: "save this run as a scenario file and a Go test", Do: m.save},
-		{Key: "tab", Name: "next screen", Help: "show the next screen: story, compare or debug", Do: func() { m.shown = (m.shown + 1) % len(m.screens) }},
+		{Key: "u", Name: "undo", Help: "undo the last change", Do: m.undo},
+		{Key: "c", Name: "settings", Help: "change the seed, the mutant or a knob", Do: func() { m.settings("") }, Minor: true},
+		{Key: "g", Name: "gallery", Help: "search for another scenario", Do: func() { m.show(m.gallery()) }, Minor: true},
+		{Key: "tab", Name: "next screen", Help: "show the next screen, such as story or services", Do: func() { m.shown = m.following() }},
 		{Key: ":", Name: "more", Help: "search all commands and scenarios", Do: m.more},
 		{Key: "?", Name: "help", Help: "show the keys", Do: m.help},
 		{Key: "q", Name: "quit", Help: "leave the player", Do: func() { m.leave(m.quit) }},
-		{Name: "settings", Help: "change the seed, the mutant or a knob", Do: m.settings},
 		{Name: "faults", Help: "disable or remove faults of this run", Do: m.faults},
 		{Name: "go to", Help: "go to a time or an event", Do: m.goTo},
 		{Name: "redo", Help: "repeat a change that you have undone", Do: m.redo},
@@ -45,8 +59,22 @@ func (m *Model) commands() []screen.Command {
 	if s := m.run().Script().Scenario; s.Lesson != nil {
 		list = append(list, screen.Command{Name: "lesson", Help: "guess what happens in this scenario, then see it", Do: func() { m.question(s, 0, 0) }})
 	}
-	for _, s := range m.screens {
+	for _, s := range m.tabs() {
 		list = append(list, screen.Command{Name: s.Name(), Help: "show this screen", Do: func() { m.Switch(s.Name()) }})
+	}
+	return withoutShadowed(list)
+}
+
+// withoutShadowed takes the key from each command whose key an earlier one has, and removes repeated commands.
+func withoutShadowed(all []screen.Command) (list []screen.Command) {
+	for _, c := range all {
+		i := slices.IndexFunc(list, func(earlier screen.Command) bool { return c.Key != "" && earlier.Key == c.Key })
+		if i >= 0 && list[i].Name == c.Name {
+			continue
+		} else if i >= 0 {
+			c.Key = ""
+		}
+		list = append(list, c)
 	}
 	return list
 }
@@ -63,13 +91,7 @@ func (m *Model) more() {
 		title: "commands and scenarios", line: &input{}, hint: "search, or type the path of a scenario file", entries: list,
 		topics: func(entry int, search string) bool { return entry >= commands && found[entry-commands].Matches(search) },
 		terms:  terms(found),
-		typed: func(text string) (screen.Command, error) {
-			s, err := m.config.Catalog.Load(text)
-			if err != nil {
-				return screen.Command{}, err
-			}
-			return m.openCommand(s), nil
-		},
+		typed:  m.typedFile, files: true,
 	})
 }
 
@@ -79,7 +101,11 @@ const signs = "★ leader, ■ server, □ client, ✕ crashed, ‖ paused, ● 
 // help lists the keys of the screen. They also work in the list.
 func (m *Model) help() {
 	list := slices.DeleteFunc(m.commands(), func(c screen.Command) bool { return c.Key == "" })
-	m.show(&dialog{title: "keys of the screen " + m.screens[m.shown].Name(), text: signs, entries: list})
+	name, text := m.screens[m.shown].Name(), signs
+	if name == services.Name {
+		text = "✗ 5% of the calls fail, ! some fail, or it is overloaded, ▒ fault. Numbers are those of the marked period."
+	}
+	m.show(&dialog{title: "keys of the screen " + name, text: text, entries: list})
 }
 
 func (m *Model) goTo() {
@@ -95,84 +121,4 @@ func (m *Model) chooseTheme() {
 		list = append(list, screen.Command{Name: t.Name, Help: t.Help, Do: func() { m.theme = t }})
 	}
 	m.Choose("theme", list)
-}
-
-// scenarios returns all scenarios that can be read.
-func (m *Model) scenarios() []*scenarios.Scenario {
-	var found []*scenarios.Scenario
-	for _, system := range m.config.Catalog {
-		for _, name := range system.ScenarioNames() {
-			if s, err := system.Scenario(name); err == nil {
-				found = append(found, s)
-			}
-		}
-	}
-	return found
-}
-
-// terms returns the tags of scenarios.
-func terms(list []*scenarios.Scenario) []string {
-	var tags []string
-	for _, s := range list {
-		tags = append(tags, s.Tags...)
-	}
-	return tags
-}
-
-func (m *Model) openCommand(s *scenarios.Scenario) screen.Command {
-	return screen.Command{Name: s.FullName(), Help: s.Shows, Do: func() {
-		m.Open(play.Script{Scenario: s, Seed: s.DefaultSeed(), Program: m.config.Program})
-	}}
-}
-
-// tour lists runs to start with. Those whose scenario is not in the catalog are left out.
-var tour = []struct {
-	topic, scenario, mutant string
-	seed                    uint64
-	help                    string
-}{
-	{"stale read", "raft/minority-leader", "reads-without-quorum", 2, "Start here: a leader that is cut off still answers, with old data."},
-	{"quorum read", "raft/minority-leader", "", 2, "The same run without the bug: the leader asks a majority first. Open it, and tab shows what that costs."},
-	{"split brain", "replica/split-brain", "", 1, "Two servers act as primary, and one of them loses its writes."},
-	{"thundering herd", "cache/stampede-unprotected", "", 1, "An entry of a cache expires, and all clients ask the database."},
-	{"retry storm", "app/retry-storm", "", 1, "Retries keep a service down after the slowdown has ended."},
-}
-
-// startPage returns the list of the start page: the tour, then all scenarios.
-func (m *Model) startPage() *dialog {
-	d := &dialog{line: &input{}, hint: "type a topic or a name, such as split brain, timeout or raft"}
-	all := m.scenarios()
-	for _, stop := range tour {
-		if i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.FullName() == stop.scenario }); i >= 0 {
-			script := play.Script{Scenario: all[i], Seed: stop.seed, Mutant: stop.mutant, Program: m.config.Program}
-			d.entries = append(d.entries, screen.Command{Name: stop.topic, Help: stop.help, Do: func() { m.Open(script) }})
-		}
-	}
-	if len(m.lessons()) > 0 {
-		d.entries = append(d.entries, screen.Command{Name: "lessons", Help: "Guess what happens, then see the run.", Do: func() { m.Choose("lessons", m.lessons()) }})
-	}
-	first := len(d.entries)
-	for _, s := range all {
-		d.entries = append(d.entries, m.openCommand(s))
-	}
-	d.topics, d.terms = func(entry int, search string) bool { return entry >= first && all[entry-first].Matches(search) }, terms(all)
-	d.filter()
-	return d
-}
-
-// welcome is the text of the start page.
-const welcome = `Orrery runs a whole distributed system in this terminal, breaks it, and tells what went wrong.
-You can go to any moment, cause another fault, and compare both futures.
-
-Press enter to see the first example, or search:`
-
-// drawStart draws the start page.
-func (m *Model) drawStart(c *draw.Canvas) {
-	m.start.x, m.start.y = 2, 1
-	m.start.drawInside(c.Part(2, 1, c.Width()-4, c.Height()-3), draw.Wrap(welcome, c.Width()-4))
-	x := 2
-	for _, k := range [][2]string{{"↑↓", "select"}, {"enter", "open"}, {"esc", "quit"}} {
-		x = c.Text(x, c.Height()-1, k[0], draw.Key)
-		x = c.Text(x+1, c.Height()-1, k[1], draw.Dim) + 2
-	}
 }

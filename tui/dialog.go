@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"os"
 	"slices"
 	"strings"
 
@@ -15,12 +16,16 @@ type dialog struct {
 	title string
 	text  string // above the line
 
-	line  *input
-	hint  string                                    // in the line while it is empty
-	typed func(text string) (screen.Command, error) // the command that was typed, if it is not in the list
+	line    *input
+	hint    string                                    // in the line while it is empty
+	typed   func(text string) (screen.Command, error) // the command that was typed, if it is not in the list
+	files   bool                                      // what is typed is a path
+	literal bool                                      // what is typed counts, rather than an entry that begins with it
 
 	entries []screen.Command
 	topics  func(entry int, search string) bool // whether an entry is about what was typed; may be nil
+	hidden  func(entry int, search string) bool // may be nil
+	details func(entry int) string              // more than its help; may be nil
 	terms   []string                            // to suggest if nothing matches
 	shown   []int                               // entries that match the line
 	list    draw.List                           // of shown, and then of the typed command
@@ -41,19 +46,35 @@ func (d *dialog) filter() {
 	d.problem, d.shown, d.valid = "", nil, false
 	best := make([][]int, 3) // names that begin with the search, names that contain it, others
 	for i := range d.entries {
-		if rank := d.rank(i, search); rank < len(best) {
+		if rank := d.rank(i, search); rank < len(best) && (d.hidden == nil || !d.hidden(i, search)) {
 			best[rank] = append(best[rank], i)
 		}
 	}
 	d.shown = slices.Concat(best...)
 	if search != "" && d.typed != nil && len(d.entries) > 0 && !slices.ContainsFunc(d.shown, func(i int) bool { return d.entries[i].Name == search }) {
-		_, err := d.typed(search)
-		d.valid = err == nil
+		d.valid = d.isValid(search)
 	}
 	d.list = draw.List{Count: len(d.shown)}
 	if d.valid {
 		d.list.Count++
 	}
+	if d.literal && search != "" {
+		d.list.Selected = slices.IndexFunc(d.shown, func(i int) bool { return d.entries[i].Name == search })
+		if d.list.Selected < 0 {
+			d.list.Selected = d.list.Count - 1
+		}
+		d.list.Selected = max(d.list.Selected, 0)
+	}
+}
+
+// isValid reports whether a text is a command. It is asked at each key, so it reads no file.
+func (d *dialog) isValid(text string) bool {
+	if d.files {
+		info, err := os.Stat(text)
+		return err == nil && info.Mode().IsRegular()
+	}
+	_, err := d.typed(text)
+	return err == nil
 }
 
 // rank tells how well an entry matches a search: 0 is best, 3 is not at all.
@@ -167,6 +188,9 @@ func (d *dialog) drawInside(c *draw.Canvas, text []string) {
 	if about == "" {
 		if about, ink = "", draw.Dim; d.list.Selected < len(d.shown) {
 			about = d.entries[d.shown[d.list.Selected]].Help
+			if d.details != nil {
+				about += "\n" + d.details(d.shown[d.list.Selected])
+			}
 		} else if d.list.Count == 0 && len(d.entries) > 0 {
 			about = "nothing matches" + suggest.Hint(strings.TrimSpace(d.line.String()), d.terms)
 		}
@@ -175,6 +199,8 @@ func (d *dialog) drawInside(c *draw.Canvas, text []string) {
 	switch {
 	case d.problem != "": // what to do about it stands at the end
 		foot = min(len(below), c.Height()*2/3)
+	case d.details != nil:
+		below, foot = append([]string{""}, below...), min(7, c.Height()/3)
 	case len(d.entries) > 0:
 		foot = min(max(len(below), 2), 3, c.Height()/3) // the list does not jump while one moves in it
 	default:
@@ -189,7 +215,10 @@ func (d *dialog) drawInside(c *draw.Canvas, text []string) {
 
 func (d *dialog) drawList(c *draw.Canvas) {
 	names := 0
-	for i := range d.entries {
+	if d.valid {
+		names = draw.Width(d.line.String())
+	}
+	for _, i := range d.shown {
 		names = max(names, draw.Width(d.entries[i].Name))
 	}
 	if slices.ContainsFunc(d.entries, func(e screen.Command) bool { return e.Help != "" }) {

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"os/exec"
 	"strings"
 	"time"
 
@@ -14,7 +15,23 @@ func Frame(passed time.Duration) tea.Msg { return frame{passed} }
 func (m *Model) Recording() bool { return m.recording() }
 
 // WithoutFrames lets the model have frames only when a test sends them.
-func (m *Model) WithoutFrames() { m.timer = func() tea.Cmd { return nil } }
+func (m *Model) WithoutFrames() {
+	m.timer = func() tea.Cmd { return nil }
+	m.poller = m.timer
+}
+
+// Poll is the message that it is time to look at the file.
+func Poll() tea.Msg { return poll{} }
+
+// WithEditor lets a function take the place of the editor. It gets the arguments of the command.
+func (m *Model) WithEditor(edit func(args []string) error) {
+	m.execute = func(c *exec.Cmd, then tea.ExecCallback) tea.Cmd {
+		return func() tea.Msg { return then(edit(c.Args)) }
+	}
+}
+
+// EditorCommand returns the command that edits a file.
+var EditorCommand = editorCommand
 
 // Keys returns the keys of all commands on the current screen.
 func (m *Model) Keys() []string {

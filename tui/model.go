@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os/exec"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,9 +37,13 @@ type Model struct {
 	runs    []*play.Session // none on the start page; two are two futures of a run
 	active  int             // the run to which changes apply
 	screens []screen.Screen
-	shown   int // index in screens
-	start   *dialog
+	shown   int       // index in screens
+	left    int       // the screen before it
+	start   *dialog   // the gallery as the start page; nil until it is needed
 	dialogs []*dialog // the last one answers keys
+
+	catalogued []*scenarios.Scenario // all of the catalog, once they are read
+	file       *source               // of the open scenario, or nil
 
 	given int             // faults that the run had when it was opened
 	next  *screen.Command // how a lesson goes on, or nil
@@ -53,6 +58,9 @@ type Model struct {
 	ticking    bool      // a frame will come
 	fresh      int       // frames to draw after a message, because what was drawn can start a replay
 	timer      func() tea.Cmd
+	polling    bool // a look at the file will come
+	poller     func() tea.Cmd
+	execute    func(c *exec.Cmd, then tea.ExecCallback) tea.Cmd
 }
 
 // The smallest terminal that has room for the player.
@@ -76,7 +84,7 @@ func New(config Config) (*Model, error) {
 	if m.theme == nil {
 		m.theme = draw.Themes[0]
 	}
-	m.start = m.startPage()
+	m.poller, m.execute = nextPoll, tea.ExecProcess
 	if config.Script == nil {
 		return m, nil
 	}
@@ -141,6 +149,12 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		}
 	case done:
 		msg()
+	case poll:
+		m.polling, m.fresh = false, fresh+1
+		m.reread()
+	}
+	if m.file != nil && !m.polling {
+		m.polling, m.background = true, append(m.background, m.poller())
 	}
 	commands := append(m.background, m.tick())
 	m.background = nil
@@ -173,9 +187,16 @@ func (m *Model) dialog() *dialog {
 	case len(m.dialogs) > 0:
 		return m.dialogs[len(m.dialogs)-1]
 	case len(m.runs) == 0:
-		return m.start
+		return m.startPage()
 	}
 	return nil
+}
+
+func (m *Model) startPage() *dialog {
+	if m.start == nil {
+		m.start = m.gallery()
+	}
+	return m.start
 }
 
 // press answers a key.
@@ -183,11 +204,11 @@ func (m *Model) press(key, text string) {
 	m.notice, m.failed = "", false
 	d := m.dialog()
 	switch {
-	case key == "ctrl+c", key == "q" && m.small(), key == "esc" && d == m.start && d.line.String() == "":
+	case key == "ctrl+c", key == "q" && m.small(), key == "esc" && d != nil && d == m.start && d.line.String() == "":
 		m.quit()
 	case key == "ctrl+z":
 		m.background = append(m.background, tea.Suspend)
-	case d == m.start && key == "esc":
+	case d != nil && d == m.start && key == "esc":
 		d.line.press("ctrl+u", "")
 		d.filter()
 	case d != nil:
@@ -251,7 +272,7 @@ func (m *Model) close() {
 	if m.end != nil {
 		m.end()
 	}
-	m.runs, m.dialogs, m.active, m.next = nil, nil, 0, nil
+	m.runs, m.dialogs, m.active, m.next, m.file = nil, nil, 0, nil, nil
 }
 
 // small reports whether the terminal has too little room.
@@ -280,7 +301,13 @@ func (m *Model) Canvas() *draw.Canvas {
 		m.drawStart(c)
 	} else {
 		m.status(c)
+		lines, inks := m.mistakeLines()
 		m.screens[m.shown].Draw(c.Part(0, 1, m.width, m.height-2))
+		below := c.Part(0, m.height-1-len(lines), m.width, len(lines))
+		below.Fill(' ', draw.Plain)
+		for y, line := range lines {
+			below.Fit(1, y, m.width-2, line, inks[y])
+		}
 		m.footer(c)
 	}
 	if m.notice != "" {
@@ -315,8 +342,11 @@ func (m *Model) status(c *draw.Canvas) {
 	verdict, ink := screen.Verdict(progress)
 	if at, to, ok := run.Tape().Replaying(); ok {
 		verdict, ink = fmt.Sprintf("replaying %d%%", 100*at/max(to, 1)), draw.Warn
-	} else if !run.Follow() {
+	} else if !run.Follow() && (run.Latest() != run.Tape() || progress.Ended) {
 		verdict, ink = "running again", draw.Warn
+		if p := run.Latest().Progress(); !p.Ended {
+			verdict += fmt.Sprintf(" %d%%", int(100*float64(p.At)/float64(max(p.End, 1))))
+		}
 	}
 	right := draw.Moment(run.At()) + "  " + draw.Shorten(verdict, m.width/3)
 	x := m.width - 1 - draw.Width(right)
@@ -339,12 +369,16 @@ func (m *Model) status(c *draw.Canvas) {
 func (m *Model) footer(c *draw.Canvas) {
 	y := m.height - 1
 	x := c.Text(1, y, "tab", draw.Key) + 1
-	for i, s := range m.screens {
-		ink := draw.Dim
-		if i == m.shown {
-			ink = draw.Selected
+	if m.width < 120 { // only the next one, to leave room for keys
+		x = c.Text(x, y, m.screens[m.following()].Name(), draw.Dim) + 1
+	} else {
+		for i, s := range m.tabs() {
+			ink := draw.Dim
+			if i == m.shown {
+				ink = draw.Selected
+			}
+			x = c.Text(x, y, " "+s.Name()+" ", ink)
 		}
-		x = c.Text(x, y, " "+s.Name()+" ", ink)
 	}
 	x++
 	end := c.Width() - draw.Width("? help  : more") - 1

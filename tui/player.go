@@ -15,12 +15,15 @@ import (
 	"github.com/orrery-sim/orrery/tui/compare"
 	"github.com/orrery-sim/orrery/tui/debug"
 	"github.com/orrery-sim/orrery/tui/draw"
+	"github.com/orrery-sim/orrery/tui/internal/look"
+	"github.com/orrery-sim/orrery/tui/internal/services"
+	"github.com/orrery-sim/orrery/tui/internal/tray"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"
 	"github.com/orrery-sim/orrery/tui/story"
 )
 
-// open replaces the runs on display by a new one, and shows its story.
+// open replaces the runs on display by a new one, and shows its services or its story.
 func (m *Model) open(script play.Script) error {
 	run, err := play.Open(script)
 	if err != nil {
@@ -29,9 +32,27 @@ func (m *Model) open(script play.Script) error {
 	m.close()
 	m.runs, m.given = []*play.Session{run}, len(script.Acts)
 	m.ctx, m.end = context.WithCancel(context.Background())
-	m.screens = []screen.Screen{story.New(m), compare.New(m, m.config.Catalog), debug.New(m)}
-	m.shown = 0
+	first := look.HasServices(script.Scenario)
+	m.screens = []screen.Screen{
+		story.New(m), compare.New(m, m.config.Catalog), debug.New(m), services.New(m, m.settings, first),
+		tray.New(m, func() { m.shown = m.left }),
+	}
+	m.shown, m.file = 0, m.sourceOf(script.Scenario)
+	if first {
+		m.Switch(services.Name)
+	}
 	return nil
+}
+
+// tabs returns the screens that tab goes through: all but the tray.
+func (m *Model) tabs() []screen.Screen { return m.screens[:len(m.screens)-1] }
+
+// following returns the screen to which tab goes.
+func (m *Model) following() int {
+	if m.shown == len(m.tabs()) {
+		return m.left
+	}
+	return (m.shown + 1) % len(m.tabs())
 }
 
 func (m *Model) run() *play.Session { return m.runs[m.active] }
@@ -80,8 +101,8 @@ func (m *Model) Open(script play.Script) { m.leave(func() { m.Fail(m.open(script
 
 // Switch implements [screen.Player].
 func (m *Model) Switch(name string) {
-	if i := slices.IndexFunc(m.screens, func(s screen.Screen) bool { return s.Name() == name }); i >= 0 {
-		m.shown = i
+	if i := slices.IndexFunc(m.screens, func(s screen.Screen) bool { return s.Name() == name }); i >= 0 && i != m.shown {
+		m.left, m.shown = m.shown, i
 	}
 }
 

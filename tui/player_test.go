@@ -96,7 +96,8 @@ func TestTwoFutures(t *testing.T) {
 // TestCompare compares the values of a setting, continues with more seeds, and opens a run that fails.
 func TestCompare(t *testing.T) {
 	p := sit(t, "registers/isolated-leader", 5, 100, 30).wait().keys("tab").sees("▸ seeds", "quorum    majority, one", "Does it always end like this?")
-	p.keys("down", "down").sees("beat      10ms, 100ms, 1s").keys("end", "enter").sees("quorum, 10 seeds", "▸quorum=majority  quorum=one",
+	p.keys("down", "down").sees("beat      10ms, 100ms, 1s").keys("home", "down", "enter")
+	p.sees("quorum, 10 seeds", "▸quorum=majority  quorum=one",
 		"With quorum=majority, the median write took twice as long as with quorum=one", "Only quorum=one returned stale values")
 	golden.Check(t, p.screen(), "testdata/compare-100x30.txt")
 	p.keys("m").sees("quorum, 20 seeds").keys("right", "down").sees("▸quorum=one", "available: operations that succeeded")
@@ -108,7 +109,7 @@ func TestCompare(t *testing.T) {
 func TestCompareFutures(t *testing.T) {
 	p := sit(t, "registers/calm", 3, 100, 30).wait().keys(":", "go to", "enter", "5s", "enter", "b").wait().keys("a", "isolate leader", "enter").wait()
 	p.keys("tab").sees("▸ futures").keys("enter").sees("B: isolate leader", "futures, 10 seeds", "verdict")
-	p.keys("esc", "down", "down", "enter").sees("compare beat").keys("ctrl+u", "1ms,soon", "enter").sees(`"soon" is not a duration`)
+	p.keys("esc", "down", "down", "down", "enter").sees("compare beat").keys("ctrl+u", "1ms,soon", "enter").sees(`"soon" is not a duration`)
 }
 
 // TestDebug filters events, searches them, and follows causes.
@@ -277,6 +278,7 @@ func TestAnything(t *testing.T) {
 	short := *s
 	short.Run, short.Settle, short.Faults = 3*time.Second, time.Second, nil
 	keys := strings.Fields("up down left right home end pgup pgdown enter enter enter esc tab space backspace J K crash cut 5s n1 one")
+	keys = append(keys, "t", "v", "w", "h", "d") // of other screens
 	rapid.Check(t, func(t *rapid.T) {
 		m, err := tui.New(tui.Config{Catalog: toy.Systems, Script: &play.Script{Scenario: &short, Seed: 1}, Dir: "none"})
 		if err != nil {

@@ -10,11 +10,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"
+	"github.com/orrery-sim/orrery/tui/tape"
 )
 
 // Screen implements [screen.Screen]. It lists what can be compared, or shows the table of a comparison.
@@ -25,6 +27,8 @@ type Screen struct {
 	job     *job      // nil while a person chooses
 	row     draw.List // of the table
 	column  int       // of the table
+
+	known known
 
 	top, height int // of the list that was drawn last
 }
@@ -116,18 +120,12 @@ func (s *Screen) choices() []choice {
 		}
 		list = append(list, choice{"systems", strings.Join(names, ", "), "Run the scenario with this name on each system.", func() { s.run(j) }})
 	}
-	values, err := script.Base().Settings(script.Options())
-	if err != nil {
-		return list
-	}
-	for i := range script.Scenario.System.Knobs {
-		k := &script.Scenario.System.Knobs[i]
-		if k.Hidden {
-			continue
-		}
-		text := strings.Join(k.Compare(values[k.Name]), ", ")
-		list = append(list, choice{k.Name, text, k.Help, func() {
-			if len(k.Choices) > 0 || k.Flips() {
+	for _, x := range s.settingsOf(runs[active]) {
+		knobs := script.Scenario.System.Knobs
+		text := strings.Join(x.Choices, ", ")
+		list = append(list, choice{x.Name, text, x.Help, func() {
+			k := &knobs[slices.IndexFunc(knobs, func(k scenarios.Knob) bool { return k.Name == x.Name })]
+			if x.Closed {
 				s.knob(script, k.Name, k.Help, text)
 				return
 			}
@@ -143,6 +141,28 @@ func (s *Screen) choices() []choice {
 		}})
 	}
 	return list
+}
+
+// settingsOf returns the settings to offer for a run, the one that probably matters most first.
+func (s *Screen) settingsOf(run *play.Session) []scene.Setting {
+	if ended := run.Report() != nil; s.known.tape != run.Latest() || s.known.ended != ended {
+		script := run.Script()
+		all, _ := scene.Settings(script.Base(), script.Options()) // the script runs, so it has no error
+		best, found := scene.WorthComparing(script.Base(), script.Options(), run.Tape().Scene())
+		all = slices.DeleteFunc(all, func(x scene.Setting) bool { return x.Service != "" && !x.Common || x.Name == best.Name })
+		if found {
+			all = slices.Insert(all, 0, best)
+		}
+		s.known = known{run.Latest(), ended, all}
+	}
+	return s.known.settings
+}
+
+// known are the settings of a run.
+type known struct {
+	tape     *tape.Tape
+	ended    bool
+	settings []scene.Setting
 }
 
 func (s *Screen) start() {

@@ -23,6 +23,7 @@ type Screen struct {
 
 	spans  []*record.Span // of the trace on display; nil shows events
 	list   draw.List      // of spans
+	waits  bool           // for the events of a trace
 	long   bool           // the details are longer than the screen
 	scroll int            // first line of the details
 	about  uint64         // the event of the details
@@ -113,7 +114,13 @@ func (s *Screen) Click(_, y int) {
 }
 
 // Frame implements [screen.Screen].
-func (s *Screen) Frame(time.Duration) (again bool) { return false }
+func (s *Screen) Frame(time.Duration) (again bool) {
+	if s.waits && !s.run().Tape().Stopped() {
+		s.trace()
+		return s.waits
+	}
+	return false
+}
 
 // why goes to the cause of the current event.
 func (s *Screen) why() {
@@ -128,7 +135,10 @@ func (s *Screen) why() {
 // trace shows the spans of the operation to which the current event belongs.
 func (s *Screen) trace() {
 	t := s.run().Tape()
-	spans, _ := t.Trace(t.Context(s.run().Event()).Root)
+	spans, complete := t.Trace(t.Context(s.run().Event()).Root)
+	if s.waits = !complete; s.waits {
+		return
+	}
 	if len(spans) == 0 {
 		s.player.Fail(errors.New("this event belongs to no operation of a client: f lists the operations"))
 		return

@@ -3,6 +3,8 @@
 // knows a colour.
 package draw
 
+import "fmt"
+
 // Ink says what a cell means.
 type Ink uint8
 
@@ -33,6 +35,7 @@ const (
 type cell struct {
 	char rune
 	ink  Ink
+	text bool // a part of a text
 }
 
 // Canvas is a grid of cells. Drawing outside of it does nothing.
@@ -41,12 +44,13 @@ type Canvas struct {
 	left, top     int // of this part in the whole
 	width, height int
 	stride        int
+	flaws         *[]string // of the whole
 }
 
 // New returns an empty canvas.
 func New(width, height int) *Canvas {
 	width, height = max(width, 0), max(height, 0)
-	c := &Canvas{cells: make([]cell, width*height), width: width, height: height, stride: width}
+	c := &Canvas{cells: make([]cell, width*height), width: width, height: height, stride: width, flaws: new([]string)}
 	for i := range c.cells {
 		c.cells[i].char = ' '
 	}
@@ -59,11 +63,15 @@ func (c *Canvas) Width() int { return c.width }
 // Height returns how many lines there are.
 func (c *Canvas) Height() int { return c.height }
 
+// Flaws lists where something was drawn over a text, and where a text was cut off without a sign of that. Spaces
+// erase, so a dialog that clears its place has no flaw.
+func (c *Canvas) Flaws() []string { return *c.flaws }
+
 // Part returns a canvas that is a part of this one: what is drawn on it is drawn here.
 func (c *Canvas) Part(x, y, width, height int) *Canvas {
 	x0, y0 := min(max(x, 0), c.width), min(max(y, 0), c.height)
 	x1, y1 := min(max(x+width, x0), c.width), min(max(y+height, y0), c.height)
-	return &Canvas{cells: c.cells, left: c.left + x0, top: c.top + y0, width: x1 - x0, height: y1 - y0, stride: c.stride}
+	return &Canvas{cells: c.cells, left: c.left + x0, top: c.top + y0, width: x1 - x0, height: y1 - y0, stride: c.stride, flaws: c.flaws}
 }
 
 // Inside returns the part within the border.
@@ -99,7 +107,10 @@ func (c *Canvas) put(x, y int, char rune, ink Ink) {
 	if column+1 < c.stride && line[column+1].char == 0 {
 		line[column+1].char = ' '
 	}
-	line[column] = cell{char, ink}
+	if line[column].text && char != ' ' {
+		*c.flaws = append(*c.flaws, fmt.Sprintf("%q covers %q in line %d, column %d", char, line[column].char, c.top+y+1, column+1))
+	}
+	line[column] = cell{char: char, ink: ink}
 }
 
 // Get returns the character at a place, or 0 if it is outside.
@@ -125,6 +136,9 @@ func (c *Canvas) Text(x, y int, text string, ink Ink) int {
 	for _, r := range text {
 		r = known(r)
 		w := runeWidth(r)
+		if x+w > c.width || x < 0 {
+			*c.flaws = append(*c.flaws, fmt.Sprintf("%q is cut off in line %d", text, c.top+y+1))
+		}
 		if x+w > c.width {
 			return x
 		}
@@ -136,6 +150,9 @@ func (c *Canvas) Text(x, y int, text string, ink Ink) int {
 			}
 		} else if w == 1 {
 			c.put(x, y, r, ink)
+		}
+		if p := c.at(x, y); p != nil && w > 0 {
+			p.text = r != ' '
 		}
 		x += w
 	}

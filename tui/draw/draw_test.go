@@ -245,7 +245,7 @@ func TestNothingOutside(t *testing.T) {
 		straight(t, c)
 		for i := range c.Width() {
 			for j := range c.Height() {
-				if inside := i >= x && i < x+w && j >= y && j < y+h; !inside && *c.at(i, j) != (cell{'.', Dim}) {
+				if inside := i >= x && i < x+w && j >= y && j < y+h; !inside && *c.at(i, j) != (cell{char: '.', ink: Dim}) {
 					t.Fatalf("%q at %d, %d, outside of %d, %d, %d, %d", c.Get(i, j), i, j, x, y, w, h)
 				}
 			}

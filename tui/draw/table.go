@@ -1,7 +1,5 @@
 package draw
 
-import "slices"
-
 // Column is one of a table.
 type Column struct {
 	Title string
@@ -9,7 +7,7 @@ type Column struct {
 }
 
 // Table is rows in columns, as wide as their contents. Where there is no room for all,
-// the widest column gives way first, and the last ones go if that is not enough.
+// the widest column of text gives way first, and the last ones go if that is not enough.
 type Table struct {
 	Columns []Column
 	Rows    [][]string
@@ -93,8 +91,13 @@ func (t *Table) widths(room int) []int {
 		if over <= 0 || len(widths) == 0 {
 			return widths
 		}
-		widest := slices.Index(widths, slices.Max(widths))
-		if widths[widest] <= least && len(widths) > 1 {
+		widest := 0
+		for i, w := range widths {
+			if !t.Columns[i].Right && (w > widths[widest] || t.Columns[widest].Right) {
+				widest = i
+			}
+		}
+		if (widths[widest] <= least || t.Columns[widest].Right) && len(widths) > 1 {
 			widths = widths[:len(widths)-1]
 			continue
 		}

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -53,7 +54,11 @@ func Width(text string) int {
 	return w
 }
 
-// Shorten cuts a text that is wider than the limit. It then ends in "…".
+// lastNumber is a number at the end of a text, with its unit.
+var lastNumber = regexp.MustCompile(`[0-9][0-9.,]*(ns|µs|ms|[nµmsh%]|/s?)?$`)
+
+// Shorten cuts a text that is wider than the limit. It then ends in "…", and never in a number: that would look
+// like a smaller one.
 func Shorten(text string, width int) string {
 	if Width(text) <= width {
 		return text
@@ -64,7 +69,7 @@ func Shorten(text string, width int) string {
 	w := 0
 	for i, r := range text {
 		if w += runeWidth(known(r)); w >= width {
-			return text[:i] + "…"
+			return lastNumber.ReplaceAllString(text[:i], "") + "…"
 		}
 	}
 	return text

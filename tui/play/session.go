@@ -1,12 +1,14 @@
 package play
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui/tape"
@@ -21,6 +23,7 @@ type Session struct {
 	did    string     // by the last change of the script
 	undone []change
 	past   []change
+	before *scene.Scene // of the last complete run before this one, or nil
 
 	event   uint64
 	at      time.Duration // the moment shown: that of the event or later, but before the next
@@ -57,6 +60,12 @@ func (s *Session) Script() Script { return s.script }
 // Tape returns the run. After a change it is that from before until the new one has
 // come to the moment that is shown, see [Session.Follow].
 func (s *Session) Tape() *tape.Tape { return s.tape }
+
+// Latest returns the run of the script. It differs from [Session.Tape] until it has come to the moment that is shown.
+func (s *Session) Latest() *tape.Tape { return cmp.Or(s.next, s.tape) }
+
+// Before returns the scene of the last complete run before the present one, or nil.
+func (s *Session) Before() *scene.Scene { return s.before }
 
 // Event returns the last event of the moment that is shown.
 func (s *Session) Event() uint64 { return s.event }
@@ -226,6 +235,9 @@ func (s *Session) arrive() {
 		return
 	}
 	since, known := s.taped.Diverges(s.script)
+	if s.tape.Progress().Report != nil {
+		s.before = s.tape.Scene()
+	}
 	s.tape, s.taped, s.next = s.next, s.script, nil
 	if !known || since < s.at { // events have other numbers now
 		s.GoAt(s.at)

@@ -8,14 +8,16 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/tui/draw"
+	"github.com/orrery-sim/orrery/tui/internal/look"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/tape"
 )
 
-// picture is the cluster at a moment. The servers are boxes in a ring, the clients stand below them.
+// picture is the cluster at a moment. The servers are boxes in a ring, or rows of services. The clients stand below them.
 type picture struct {
 	c     *draw.Canvas
 	run   *play.Session
@@ -41,7 +43,9 @@ func drawNodes(c *draw.Canvas, run *play.Session, named []string) {
 		below = 3
 		p.placeClients(clients, c.Height()-3)
 	}
-	if !p.ring(servers, c.Height()-below) {
+	if look.HasServices(run.Tape().Scenario()) {
+		p.tiers(c.Height() - below)
+	} else if !p.ring(servers, c.Height()-below) {
 		p.table(servers, c.Height()-below)
 	} else {
 		p.links()
@@ -61,7 +65,12 @@ var sizes = []place{{width: 26, height: 6}, {width: 20, height: 6}, {width: 17, 
 
 // ring places the servers on an ellipse, in the largest boxes that fit.
 func (p *picture) ring(servers []int, height int) bool {
+	names := 0
+	for _, i := range servers {
+		names = max(names, draw.Width(p.view.Nodes[i].Name))
+	}
 	for _, size := range sizes {
+		size.width = max(size.width, names+4)
 		if size.width > p.c.Width() || size.height > height {
 			continue
 		}
@@ -92,8 +101,13 @@ func (p *picture) ring(servers []int, height int) bool {
 // table lists servers for which a ring has no room, in one line each.
 func (p *picture) table(servers []int, height int) {
 	t := draw.Table{Columns: []draw.Column{{Title: "server"}, {Title: "state"}}}
+	if len(servers) >= height {
+		shown := max(height-2, 0)
+		p.c.Fit(0, height-1, p.c.Width(), fmt.Sprintf("and %d more, on the screen services", len(servers)-shown), draw.Dim)
+		servers = servers[:shown]
+	}
 	for _, i := range servers {
-		sign, word, _ := look(p.view.States[i])
+		sign, word, _ := p.state(i)
 		text := strings.Join(append([]string{word}, p.details(i)...), "  ")
 		t.Rows = append(t.Rows, []string{string(sign) + " " + p.view.Nodes[i].Name, strings.TrimSpace(text)})
 	}
@@ -110,21 +124,31 @@ func (p *picture) placeClients(clients []int, y int) {
 	}
 }
 
-// look returns the sign of a server, and a word for its state.
-func look(n *record.State) (rune, string, draw.Ink) {
+// leading are the roles of servers that lead. A system shows one as the field role, or as a field that is true.
+var leading = []string{"leader", "primary", "master", "coordinator", "controller"}
+
+// state returns the sign of a server, and a word for its state.
+func (p *picture) state(i int) (rune, string, draw.Ink) {
+	n := p.view.States[i]
 	switch {
 	case n == nil || !n.Up && n.Incarnation == 0:
 		return '◌', "not started", draw.Dim
 	case !n.Up:
-		return '✕', "crashed", draw.Bad
+		word := scene.Word("down")
+		if r := p.run.Tape().Scene().Replica(p.view.Nodes[i].Name); r != nil && r.WordAt(p.run.At()) != scene.Running {
+			word = r.WordAt(p.run.At())
+		}
+		sign, ink := look.Word(word)
+		return sign, string(word), ink
 	case n.Paused:
 		return '‖', "paused", draw.Warn
 	}
-	role := n.Field("role")
-	if slices.Contains([]string{"leader", "primary", "master", "coordinator"}, role) {
-		return '★', role, draw.Leader
+	for _, role := range leading {
+		if n.Field("role") == role || n.Field(role) == "true" {
+			return '★', role, draw.Leader
+		}
 	}
-	return '■', role, draw.Plain
+	return '■', n.Field("role"), draw.Plain
 }
 
 // details returns what a server shows of its state besides its role, the most important first, and what is
@@ -144,7 +168,11 @@ func (p *picture) details(i int) []string {
 	fields := slices.Clone(n.Fields)
 	slices.SortStableFunc(fields, func(a, b sim.Field) int { return importance(a.Name) - importance(b.Name) })
 	for _, f := range fields {
-		if f.Name != "role" && f.Value != "" {
+		switch {
+		case f.Name == "role" || f.Value == "" || f.Value == "false" || f.Value == "true" && slices.Contains(leading, f.Name):
+		case f.Value == "true":
+			list = append(list, f.Name)
+		default:
 			list = append(list, f.Name+" "+f.Value)
 		}
 	}
@@ -164,25 +192,30 @@ func (p *picture) server(i int) {
 	r, name := p.boxes[i], p.view.Nodes[i].Name
 	box := p.c.Part(r.x, r.y, r.width, r.height)
 	box.Fill(' ', draw.Plain)
-	sign, word, ink := look(p.view.States[i])
+	sign, word, ink := p.state(i)
 	box.Box("", slices.Contains(p.named, name))
 	inside := box.Inside()
-	x := inside.Text(0, 0, string(sign)+" "+name+" ", ink)
-	y := 1
+	x := inside.Text(0, 0, string(sign)+" "+name, ink) + 1
+	lines, first := p.details(i), draw.Plain
 	if draw.Width(word) <= inside.Width()-x {
 		inside.Text(x, 0, word, ink)
-	} else if inside.Height() > 2 {
-		inside.Fit(0, 1, inside.Width(), word, ink)
-		y++
+	} else if word != "" {
+		lines, first = slices.Insert(lines, 0, word), ink
 	}
-	details := p.details(i)
-	for _, text := range details[:min(len(details), max(inside.Height()-y, 0))] {
-		inside.Fit(0, y, inside.Width(), text, draw.Plain)
-		y++
+	for y, text := range lines[:min(len(lines), max(inside.Height()-1, 1))] { // a flat box has one line in its border
+		box.Text(1, y+2, squeeze(text, inside.Width()), first)
+		first = draw.Plain
 	}
-	if inside.Height() == 1 && len(details) > 0 { // the border has room for one more
-		box.Fit(1, r.height-1, r.width-2, details[0], draw.Plain)
+}
+
+// squeeze fits a name and its value into some columns. The name gives way first.
+func squeeze(text string, width int) string {
+	const least = 4 // columns of the name
+	name, value, _ := strings.Cut(text, " ")
+	if room := width - 1 - draw.Width(value); value != "" && room >= least {
+		return draw.Shorten(name, room) + " " + value
 	}
+	return draw.Shorten(text, width)
 }
 
 // client draws a client with its current operation, or the last one if that ended just now.
@@ -258,6 +291,11 @@ func (p *picture) links() {
 // messages draws the messages in flight, with their names where there is room.
 func (p *picture) messages() {
 	const most = 8 // names
+	type label struct {
+		x, y int
+		name string
+	}
+	var labels []label // they come last, so that no message covers one
 	for k := range p.view.Flying {
 		m := &p.view.Flying[k]
 		if p.boxes[m.From].width == 0 || p.boxes[m.To].width == 0 || m.From == m.To {
@@ -277,10 +315,14 @@ func (p *picture) messages() {
 		x0, y0 := p.edge(m.From, m.To)
 		x1, y1 := p.edge(m.To, m.From)
 		x, y := int(x0+way*(x1-x0)+0.5), int(y0+way*(y1-y0)+0.5)
-		p.c.Set(x, y, sign, ink)
-		name := " " + record.Name(m.Body)
-		if k < most && p.blank(x+1, y, draw.Width(name)) {
-			p.c.Text(x+1, y, name, draw.Dim)
+		if !slices.ContainsFunc(p.boxes, func(r place) bool { return r.has(x, y) }) && y < p.c.Height()-1 {
+			p.c.Set(x, y, sign, ink)
+			labels = append(labels, label{x + 1, y, " " + record.Name(m.Body)})
+		}
+	}
+	for _, l := range labels[:min(len(labels), most)] {
+		if p.blank(l.x, l.y, draw.Width(l.name)) {
+			p.c.Text(l.x, l.y, l.name, draw.Dim)
 		}
 	}
 }

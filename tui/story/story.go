@@ -342,7 +342,11 @@ func (s *Screen) drawSentences(c *draw.Canvas) {
 	}
 	if !about.asked {
 		p := s.run().Tape().Progress()
-		for _, text := range draw.Wrap(fmt.Sprintf("The run is at %.0fs of %.0fs. Its story comes at the end.", p.At.Seconds(), p.End.Seconds()), c.Width()) {
+		waiting := fmt.Sprintf("The run is at %.0fs of %.0fs. Its story comes at the end.", p.At.Seconds(), p.End.Seconds())
+		if p.Ended && p.Report == nil {
+			waiting = "Only a run that comes to its end has a story."
+		}
+		for _, text := range draw.Wrap(waiting, c.Width()) {
 			lines = append(lines, line{text, -1, false})
 		}
 	}

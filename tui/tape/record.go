@@ -8,6 +8,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -52,6 +53,7 @@ func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, u
 		run.Close()
 		return start(t.scenario, t.options, budget, nil, 0)
 	}
+	t.scene.Store(&scene.Scene{Every: scene.Round(0), End: t.length})
 	go rec.execute(run)
 	return t, nil
 }
@@ -73,6 +75,8 @@ type recorder struct {
 	acted      bool // the active faults may have changed
 	failed     bool // the run was told to end
 	milestones int  // recorded
+	watcher    *scene.Watcher
+	due        time.Time // in real time: of the next scene
 }
 
 func (rec *recorder) execute(run *scenarios.Run) {
@@ -88,7 +92,9 @@ func (rec *recorder) execute(run *scenarios.Run) {
 		t.Run.Stop()
 	} else {
 		t.Finish()
+		rec.watcher.Finish()
 	}
+	rec.publish()
 	var report *scenarios.Report
 	if !cancelled {
 		report = run.Judge(out)
@@ -119,7 +125,15 @@ func (rec *recorder) survive() {
 func (rec *recorder) begin(run *scenarios.Run) {
 	rec.run = run
 	rec.tape.Watch(run.World)
+	rec.watcher = scene.Watch(run, rec.tape.Run)
 	run.World.Observe(rec)
+}
+
+// publish builds the scene, so that no key has to wait for that. It takes at most a tenth of the time.
+func (rec *recorder) publish() {
+	began := time.Now()
+	rec.tape.scene.Store(rec.watcher.Scene())
+	rec.due = time.Now().Add(max(10*time.Since(began), 80*time.Millisecond))
 }
 
 // Event records faults and violations.
@@ -131,6 +145,9 @@ func (rec *recorder) Event(e *sim.Event) {
 			rec.run.World.Fail(interrupted, "the player has closed the run")
 		}
 		return
+	}
+	if e.Number%256 == 0 && time.Now().After(rec.due) {
+		rec.publish()
 	}
 	if e.Number <= t.Copied() || e.Kind != sim.KindAct && e.Kind != sim.KindFail && e.Number%256 != 0 {
 		return

@@ -6,10 +6,12 @@ import (
 	"slices"
 	"sort"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -24,6 +26,7 @@ type Tape struct {
 	options  scenarios.Options
 	budget   int
 	done     chan struct{}
+	scene    atomic.Pointer[scene.Scene]
 
 	mu     sync.Mutex // guards all below; the record has its own lock
 	ops    []checker.Operation
@@ -80,6 +83,9 @@ func (t *Tape) Trace(operation uint64) (spans []*record.Span, complete bool) {
 
 // Scenario returns the scenario.
 func (t *Tape) Scenario() *scenarios.Scenario { return t.scenario }
+
+// Scene returns the numbers of the run, for the screens of the player. While the run goes on, they lag a little.
+func (t *Tape) Scene() *scene.Scene { return t.scene.Load() }
 
 // Options returns the options of the run.
 func (t *Tape) Options() scenarios.Options { return t.options }
