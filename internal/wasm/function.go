@@ -177,7 +177,7 @@ func (f *function) remove(from, count int) {
 type walk struct {
 	*function
 	section int
-	begun   int   // the index of its first instruction
+	begun   int   // the index of its first instruction, plus its nops so far
 	sp      int   // from the stack pointer at the entry
 	outer   []int // sp before each open if
 	left    bool  // the code before has jumped or returned
@@ -206,6 +206,8 @@ func (w *walk) step(i int) bool {
 		return x.code[1] == noType
 	case opEnd:
 		return w.end(i)
+	case opNop: // it marks an inlined call
+		w.begun++
 	case opReturn, opUnreachable:
 		w.left = true
 	case opConst:

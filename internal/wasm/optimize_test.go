@@ -1,6 +1,7 @@
 package wasm
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ runtime error: invalid memory address or nil pointer dereference
 runtime error: index out of range [2] with length 0
 runtime error: integer divide by zero
 no panic -1 10
+EOF
 loops 261`
 
 func compileForms(t *testing.T) []byte {
@@ -67,11 +69,7 @@ func TestOptimizedProgram(t *testing.T) {
 		}
 	})
 	t.Run("has few functions of another form", func(t *testing.T) { // a new release of Go could change the form
-		d := decoder{b: wasm[len(header):]}
-		for d.byte() != sectionCode && !d.bad {
-			d.take(d.uint())
-		}
-		d.uint()
+		d := sectionOf(wasm, sectionCode)
 		var f function
 		all, others := d.uint(), 0
 		for range all {
@@ -83,6 +81,51 @@ func TestOptimizedProgram(t *testing.T) {
 			t.Errorf("%d of %d functions are not optimized", others, all)
 		}
 	})
+	t.Run("can enter where the runtime recovers", func(t *testing.T) {
+		d, positions, checked := sectionOf(wasm, sectionCode), recoveryPositions(t, wasm), 0
+		var f function
+		for i := range d.uint() {
+			if f.read(d.take(d.uint())) && i < len(positions) && positions[i] != 0 {
+				if checked++; !f.sections[f.table[positions[i]]].searched {
+					t.Errorf("function %d cannot be entered at position %d", i, positions[i])
+				}
+			}
+		}
+		if t.Log(checked, "functions"); checked < 20 {
+			t.Errorf("only %d functions can recover", checked)
+		}
+	})
+}
+
+func sectionOf(wasm []byte, id byte) decoder {
+	d := decoder{b: wasm[len(header):]}
+	for d.byte() != id && !d.bad {
+		d.take(d.uint())
+	}
+	return decoder{b: d.take(d.uint())}
+}
+
+// recoveryPositions returns the field deferreturn of each function in the table of Go's runtime, see runtime.pcHeader.
+func recoveryPositions(t *testing.T, wasm []byte) (positions []int) {
+	d := sectionOf(wasm, sectionData)
+	var memory []byte
+	for range d.uint() {
+		d.take(2)
+		at := d.int()
+		d.byte()
+		data := d.take(d.uint())
+		memory = append(memory, make([]byte, max(at+len(data)-len(memory), 0))...)
+		copy(memory[at:], data)
+	}
+	start := bytes.Index(memory, []byte("\xf1\xff\xff\xff\x00\x00\x01\x08"))
+	if start < 0 {
+		t.Fatal("the program has no table of functions")
+	}
+	table := memory[start+int(order.Uint64(memory[start+64:])):]
+	for i := range order.Uint64(memory[start+8:]) {
+		positions = append(positions, int(order.Uint32(table[order.Uint32(table[8*i+4:])+12:])))
+	}
+	return positions
 }
 
 // Any store through a pointer can change a word on the stack, and any branch can skip an access.

@@ -42,6 +42,7 @@ const (
 // Instructions that the code below needs to know.
 const (
 	opUnreachable  = 0x00
+	opNop          = 0x01
 	opBlock        = 0x02
 	opLoop         = 0x03
 	opIf           = 0x04

@@ -3,8 +3,10 @@
 package main
 
 import (
+	"fmt"
 	"reflect"
 	"runtime"
+	"strings"
 	"sync"
 	"time"
 )
@@ -138,5 +140,7 @@ func main() {
 	println(recovers(heaviest, nil, 1))
 	println(recovers(heaviest, make([]int, 3), 0))
 	println(recovers(heaviest, make([]int, 3), 1), recoversInline(&tree{}), recoversInline(heaviest))
+	_, err := fmt.Fscan(strings.NewReader(""), &total) // it recovers in a function whose call of deferreturn follows a nop
+	println(err.Error())
 	println("loops", reflect.ValueOf(collatz).Call([]reflect.Value{reflect.ValueOf(10_000)})[0].Int())
 }
