@@ -31,8 +31,8 @@ func hostOf(address string) (host, name string) {
 		socket, _, _ = strings.Cut(socket, ":")
 		return "", strings.TrimSuffix(filepath.Base(socket), filepath.Ext(socket))
 	}
-	address = address[strings.LastIndex(address, "@")+1:]
 	address, _, _ = strings.Cut(address, "/")
+	address = address[strings.LastIndex(address, "@")+1:]
 	for _, path := range []string{"$request_uri", "$uri"} {
 		address, _, _ = strings.Cut(address, path)
 	}

@@ -249,7 +249,7 @@ func (d *draft) settle() {
 	d.dropStorePolicies(ways)
 	hoist(ways, hasUsers)
 	for _, u := range d.units {
-		if d.proxies.meshed && u.is == "" && len(u.all()) > 0 && !u.has("proxy") {
+		if d.needsSidecar(u) && len(u.all()) > 0 {
 			u.set("proxy", "istio", "its sidecar")
 		}
 		isDoor := hasUsers(u) || slices.ContainsFunc(d.units, func(from *unit) bool { return from.load != "" && from.callsUnit(u) })
@@ -257,6 +257,10 @@ func (d *draft) settle() {
 			u.set("timeout", "0s", "only the workload limits how long users wait")
 		}
 	}
+}
+
+func (d *draft) needsSidecar(u *unit) bool {
+	return d.proxies.meshed && u.is == "" && !u.has("proxy") && u.labels["sidecar.istio.io/inject"] != "false"
 }
 
 func (u *unit) callsUnit(to *unit) bool {
@@ -275,7 +279,7 @@ func (d *draft) onlyProxiesCall() bool {
 func (d *draft) settleForTraces() {
 	var ways []*way
 	for _, u := range d.units {
-		if ways = append(ways, u.all()...); d.proxies.meshed && u.is == "" && !u.has("proxy") {
+		if ways = append(ways, u.all()...); d.needsSidecar(u) {
 			u.set("proxy", "istio", "its sidecar")
 		}
 	}

@@ -111,9 +111,12 @@ func (x proxy) repeats(err error) bool {
 // answer returns what a service answers after a call has failed. nginx and Envoy pass a status on, and have their own
 // for the other failures. Any other program answers 500, also behind a sidecar.
 func (x proxy) answer(err, answer error) error {
-	var failure *Failure
-	if x != nginx && x != envoy || !errors.As(answer, &failure) {
+	if err == nil || x != nginx && x != envoy {
 		return answer
+	}
+	var failure *Failure
+	if !errors.As(answer, &failure) {
+		panic("app: a failed call without a Failure")
 	}
 	cause := kindOf(err)
 	if errors.Is(err, ErrNoReplica) {
