@@ -269,7 +269,7 @@ func (r *nginxReader) retries(s scope, module string, w *way) {
 			w.set("tries", triesText(n), x.name)
 		}
 	}
-	if x := s.one(module + "_next_upstream"); x != nil && !(isStream && x.value() == "on") {
+	if x := s.one(module + "_next_upstream"); x != nil && (!isStream || x.value() != "on") {
 		w.set("retry-on", r.failures(x), x.name)
 	}
 }

@@ -78,7 +78,7 @@ func (d *draft) proxyUnit(name, program string, hosts []string) *unit {
 	}
 	for _, test := range []func(u *unit) bool{
 		func(u *unit) bool { return u.name == serviceName(name) },
-		func(u *unit) bool { return strings.Contains(u.name, program) },
+		func(u *unit) bool { return strings.Contains(u.name, program) || u.name == "proxy" },
 		func(u *unit) bool {
 			return len(u.calls) > 0 && !slices.ContainsFunc(u.calls, func(to string) bool { return !slices.Contains(behind, d.unit(to)) })
 		},
@@ -93,6 +93,9 @@ func (d *draft) proxyUnit(name, program string, hosts []string) *unit {
 	}
 	u := d.invent(name)
 	u.set("proxy", program, "")
+	if len(d.units) > len(d.proxies.made) {
+		d.leave(1, "which of the services runs this file: here it is the new service %s", u.name)
+	}
 	return u
 }
 
