@@ -16,6 +16,7 @@ type CallLimits struct {
 	Total   time.Duration // for both together
 
 	NewConnection bool // no idle connection is used, as in a client without keep-alive
+	KnownAddress  bool // the name was looked up earlier, so a failing lookup does not matter
 }
 
 // CallWithin is like [Call], but has one timeout for the connection and another for the answer, as proxies do.
@@ -30,14 +31,14 @@ func CallWithin[T any](p *Proc, to string, request any, limits CallLimits) (T, e
 		c.idle = 0
 	}
 	if c.hasIdle(p.w) {
-		return Call[T](p, to, request, min(limits.Answer, limits.Total))
+		return call[T](p, to, request, min(limits.Answer, limits.Total), limits.KnownAddress)
 	}
 	if c.connecting == nil {
 		c.connecting = map[*Proc]answerLimit{}
 	}
 	c.connecting[p] = answerLimit{p.node.virtual(limits.Answer), p.w.now, p.node.virtual(limits.Total)}
 	defer delete(c.connecting, p)
-	answer, err := Call[T](p, to, request, min(limits.Connect, limits.Total))
+	answer, err := call[T](p, to, request, min(limits.Connect, limits.Total), limits.KnownAddress)
 	if _, waits := c.connecting[p]; waits && errors.Is(err, ErrTimeout) {
 		err, p.lastErr = ErrUnreachable, ErrUnreachable
 	}

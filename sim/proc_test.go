@@ -338,7 +338,7 @@ func TestTheProcOfAnEndedRequest(t *testing.T) {
 	w.Node("n", func(p *Proc) {
 		p.Serve(func(_ *Proc, _ Message) (any, error) { p.Sleep(ms); return nil, nil })
 	})
-	w.Client("c", func(p *Proc) { p.call("Call", "n", 1, time.Second) })
+	w.Client("c", func(p *Proc) { p.call("Call", "n", 1, time.Second, false) })
 	mustEnd(t, w.Run(time.Second), Crashed, "uses the *Proc of a function that has returned", "node n")
 }
 

@@ -38,8 +38,13 @@ var (
 //   - If it times out after its request was sent, the request can still arrive up to a minute later.
 //   - After a power loss of the other node, each idle connection fails one call with [ErrReset].
 func Call[T any](p *Proc, to string, request any, timeout time.Duration) (T, error) {
+	return call[T](p, to, request, timeout, false)
+}
+
+// call is [Call]. A known address needs no lookup.
+func call[T any](p *Proc, to string, request any, timeout time.Duration, isKnown bool) (T, error) {
 	var zero T
-	body, err := p.call("Call", to, request, timeout)
+	body, err := p.call("Call", to, request, timeout, isKnown)
 	p.lastErr = err
 	if err != nil {
 		return zero, err
@@ -60,14 +65,14 @@ func (p *Proc) SetErr(err error) { p.lastErr = err }
 
 // call is the untyped form of Call. Dial uses it too. The argument what is the name of the calling
 // function, for panics.
-func (p *Proc) call(what, to string, request any, timeout time.Duration) (any, error) {
+func (p *Proc) call(what, to string, request any, timeout time.Duration, isKnown bool) (any, error) {
 	if timeout <= 0 {
 		panic(fmt.Sprintf("sim: %s(%q) with a timeout of %v: it must be positive", what, to, timeout))
 	}
 	p.willBlock(what)
 	w := p.w
 	a := p.resolve(to)
-	if len(w.failedLookups) != 0 && p.lookupFails(a) {
+	if len(w.failedLookups) != 0 && !isKnown && p.lookupFails(a) {
 		return nil, p.failLookup(timeout)
 	}
 	p.calling, p.callee = callID(w.number+1, p), a.node

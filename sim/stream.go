@@ -90,7 +90,7 @@ func (p *Proc) Dial(to string, timeout time.Duration) (*Conn, error) {
 	c.dialing = true
 	err := ErrClosed // for the peer, if the process is killed while it waits
 	defer func() { c.finishDial(p.w, err) }()
-	_, err = p.call("Dial", to, both, timeout)
+	_, err = p.call("Dial", to, both, timeout, false)
 	if err != nil {
 		return nil, err
 	}

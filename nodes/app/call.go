@@ -324,6 +324,7 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, how terms) (checker.Valu
 	sent := p.World().Now()
 	answer, err := c.send(p, to, m, sim.CallLimits{
 		Connect: how.ConnectTimeout, Answer: how.Timeout, Total: how.until.limit(math.MaxInt64/4, began), NewConnection: !c.Keepalive,
+		KnownAddress: c.proxy.isServer(),
 	})
 	c.report(p, to.name, sent, err)
 	c.pool.done(to, began, p.Elapsed(), c.outcome(err))
@@ -403,7 +404,9 @@ const hedgeTry = 1000
 func (c *caller) probe(p *sim.Proc, to *endpoint) {
 	for p.Sleep(c.rand.Duration(0, c.Probe)); ; {
 		began := p.Elapsed()
-		answer, err := sim.Call[Answer](p, to.name, Probe{}, c.probeTimeout)
+		answer, err := exchange[Answer](p, to.name, Probe{}, sim.CallLimits{
+			Answer: c.probeTimeout, Total: c.probeTimeout, KnownAddress: c.proxy.isServer(),
+		})
 		to.probed(err == nil)
 		if c.proxy.isEnvoy() && kindOf(err).status() != 0 { // health_check.proto, unhealthy_threshold
 			to.down = true

@@ -38,7 +38,7 @@ func (t *task) takeInstance(p *sim.Proc) {
 		}
 	}
 	if t.instance.working++; t.instance.working > 1 {
-		t.watch.fail(p, oneAtATime, "%s gives %s to an instance that has worked on another request since %v",
+		t.fail(p, oneAtATime, "%s gives %s to an instance that has worked on another request since %v",
 			p.Node().Name(), t.request.name, t.instance.began)
 	}
 	t.instance.began = scenarios.Now(p, "gives "+t.request.name+" to an instance")

@@ -24,6 +24,10 @@ const (
 
 func (x proxy) isEnvoy() bool { return x == envoy || x == istio }
 
+// isServer reports whether the service is the proxy itself, and no program with a sidecar. It then looks names up
+// ahead of its requests.
+func (x proxy) isServer() bool { return x == nginx || x == envoy }
+
 // proxyDefaults replace the field defaults for the calls of a proxy. The settings of the callee replace them in turn.
 var proxyDefaults = map[proxy]scenarios.Values{
 	// Files of nginx, in src/http.
@@ -111,7 +115,7 @@ func (x proxy) repeats(err error) bool {
 // answer returns what a service answers after a call has failed. nginx and Envoy pass a status on, and have their own
 // for the other failures. Any other program answers 500, also behind a sidecar.
 func (x proxy) answer(err, answer error) error {
-	if err == nil || x != nginx && x != envoy {
+	if err == nil || !x.isServer() {
 		return answer
 	}
 	var failure *Failure
@@ -139,7 +143,7 @@ func (x proxy) answer(err, answer error) error {
 func exchange[T any](p *sim.Proc, to string, message any, limits sim.CallLimits) (T, error) {
 	if limits.Connect == 0 {
 		limits.Total = min(limits.Total, limits.Answer)
-		if !limits.NewConnection {
+		if !limits.NewConnection && !limits.KnownAddress {
 			return sim.Call[T](p, to, message, limits.Total)
 		}
 		limits.Connect = limits.Total

@@ -126,6 +126,7 @@ func TestNginx(t *testing.T) {
 			}},
 		{name: "a backup", parts: parts{"UPSTREAM": two + "server c backup;", "LOCATION": "proxy_next_upstream_tries 2;"},
 			fault: "at 2s for 15s: kill app-1 app-2", from: 2, to: 17, most: 0.03},
+		{name: "names are looked up at the start", parts: parts{"UPSTREAM": two}, fault: "at 1s for 8s: lookup-failure nginx -> app", to: 9},
 		{name: "a connect timeout", parts: parts{"UPSTREAM": two, "LOCATION": "proxy_connect_timeout 200ms;"}, fault: "at 1s for 8s: crash app-1",
 			from: 1.1, to: 9, also: func(_ *run, w window) bool {
 				return w.slowest > 200*time.Millisecond && w.slowest < 220*time.Millisecond
@@ -199,6 +200,7 @@ func TestIstio(t *testing.T) {
 	for _, b := range []behaviour{
 		{name: "no timeout", fault: "at 1s for 5s: request delay 1500ms app.serve app", from: 1, to: 9},
 		{name: "failed connections are retried", fault: "at 2s for 1s: kill app-1 app-2", from: 2.01, to: 5},
+		{name: "the program looks names up", fault: "at 1s for 9s: lookup-failure gateway -> app", from: 1.1, to: 8, least: 1, most: 1},
 		{name: "a status is not", fault: "at 0s for 20s: errors 50% app", to: 20, least: 0.4, most: 0.6},
 		{name: "no limit of retries", parts: parts{"RULE": retries}, fault: "at 0s for 60s: errors 50% app", to: 60, least: 0.04, most: 0.09},
 		{name: "a storm", parts: parts{"RULE": retries}, fault: "at 0s for 20s: request abort app.serve app", to: 10, least: 1, most: 1,
