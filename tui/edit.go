@@ -226,7 +226,10 @@ func (m *Model) mistakeLines() (lines []string, inks []draw.Ink) {
 	if all := strings.Split(string(m.file.text), "\n"); first.Line > 0 && first.Line <= len(all) {
 		text := []rune(strings.TrimRight(all[first.Line-1], "\r"))
 		column := min(max(first.Column-1, 0), len(text))
-		from := max(column-width/2, 0)
+		from := 0
+		if column > width*3/4 {
+			from = column - width/2
+		}
 		margin := fmt.Sprintf("%4d │ ", first.Line)
 		add(draw.Plain, margin+string(text[from:]))
 		add(draw.Bad, strings.Repeat(" ", draw.Width(margin+string(text[from:column])))+"▲")

@@ -150,6 +150,10 @@ func (s *Screen) trace() {
 			s.list.Selected = i
 		}
 	}
+	event := s.run().Event() // calls overlap, so the one that the event begins or ends comes first
+	if i := slices.IndexFunc(s.spans, func(x *record.Span) bool { return x.StartEvent == event || x.EndEvent == event }); i >= 0 {
+		s.list.Selected = i
+	}
 }
 
 // tree returns the spans in the order of their starts, each after its parent.

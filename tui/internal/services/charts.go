@@ -32,9 +32,8 @@ func (a axis) timeAt(x int) (at time.Duration, inside bool) {
 
 // intervals returns the intervals of a scene in one of some equal parts of the axis. There are none after its end.
 func (a axis) intervals(s *scene.Scene, part, parts int) (from, to int) {
-	each := float64(a.end) / float64(s.Every) / float64(parts)
-	from, to = int(float64(part)*each), int(float64(part+1)*each)
-	count := int(s.To / s.Every)
+	all, count := int((a.end+s.Every-1)/s.Every), int(s.To/s.Every)
+	from, to = part*all/parts, (part+1)*all/parts
 	return min(from, count), min(max(to, from+1), count)
 }
 
@@ -267,8 +266,12 @@ func (s *Screen) drawAxis(c *draw.Canvas) {
 			free = line.Text(x, 0, text, draw.Plain) + 1
 		}
 	}
-	first := s.axis.column(from)
-	line.Ink(first, 0, s.axis.column(to-1)-first+1, draw.Chosen)
+	for x := s.axis.column(from); x <= s.axis.column(to-1); x++ {
+		if line.Get(x, 0) == '▒' { // it would hide the ink
+			line.Set(x, 0, '─', draw.Chosen)
+		}
+		line.Ink(x, 0, 1, draw.Chosen)
+	}
 	x := c.Text(1, 0, draw.Seconds(from)+" to "+draw.Seconds(to), draw.Chosen) + 1
 	c.Fit(x, 0, s.axis.x-x-2, strings.Join(active, "; "), draw.Warn)
 }

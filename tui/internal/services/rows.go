@@ -180,7 +180,7 @@ func (s *Screen) table(l *level, width int) table {
 		t.name = max(t.name, draw.Width(s.rowName(of)))
 	}
 	t.name = min(t.name, width/4)
-	room := width * 7 / 10
+	room := max(min(width*7/10, 57), width*57/100)
 	if width >= 140 {
 		t.state, room = len("  replicas"), width/2
 	}
