@@ -23,6 +23,9 @@ func (d *denseStorm) consider(o occurrence) {
 	if now >= d.end || len(d.interruptions) == 0 || !slices.Contains(d.servers, o.node) {
 		return
 	}
+	if d.isFailover() && o.verb == sends {
+		d.noteSent(o)
+	}
 	exact := o.verb == reaches || changes.includes(o.verb)
 	if exact {
 		if d.instant != now {

@@ -33,14 +33,17 @@ func (d *denseStorm) drawCompound() {
 }
 
 // accompany plans most of the seed's companions for an interruption.
-func (d *denseStorm) accompany(o occurrence, f Fault) {
+func (d *denseStorm) accompany(o occurrence, f Fault, kind *interruption) {
 	for _, c := range d.companions {
-		if f.For > 0 && d.rand.Bool(0.75) {
+		if f.For > 0 && kind != d.alone && d.rand.Bool(0.75) {
 			d.appoint(d.world.Now(), func() { c(d, o, f) })
 		}
 	}
 	if d.inTurn {
 		d.quietUntil = f.At + f.For
+	}
+	if d.isFailover() {
+		d.restAfter(f)
 	}
 }
 

@@ -34,6 +34,7 @@ type denseStorm struct {
 	inTurn        bool // an interruption begins only after the last has ended
 
 	aim
+	failovers
 	agenda []appointment // sorted by time
 
 	// A system that never recovers has no new data to lose, so there are times without new interruptions.
@@ -66,17 +67,22 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 	}
 	d.addRoleNodes()
 	d.drawCharacter()
-	if p.world.Rand("compound storm", now.String()).Bool(0.5) {
+	if len(s.Roles) > 0 && p.world.Rand("failover storm", now.String()).Bool(1./3) {
+		d.drawFailovers()
+	} else if p.world.Rand("compound storm", now.String()).Bool(0.5) {
 		d.drawCompound()
 	}
+	p.watch().storm = d
 	d.interruptLater()
+	if d.isFailover() {
+		return
+	}
 	if len(d.interruptions) == 0 || d.rand.Bool(0.5) {
 		d.planBackground()
 	}
 	if d.usesFamily("client") && d.rand.Bool(0.5) {
 		d.appoint(now+d.rand.Duration((end-now)/16, (end-now)/4), d.pinClients)
 	}
-	p.watch().storm = d
 }
 
 // Drawn returns the faults that dense storms have drawn so far. In place of the storms, they give the same run.
@@ -178,14 +184,23 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 	if d.world.Now() < max(d.quietUntil, d.restUntil) || !slices.Contains(d.servers, o.node) || !d.world.Lookup(o.node).Up() {
 		return
 	}
+	if d.isFailover() {
+		d.depose(o, when)
+		return
+	}
 	if d.inTurn && len(d.roles) > 0 { // there are few turns, so most go to the server with the first role
 		if names := d.cluster.Role(d.roles[0]); len(names) > 0 && !slices.Contains(names, o.node) && d.rand.Bool(0.8) {
 			return
 		}
 	}
+	d.strike(o, when, d.interruptions)
+}
+
+// strike adds an interruption of one of some kinds, even while the storm rests.
+func (d *denseStorm) strike(o occurrence, when When, kinds []*interruption) {
 	const tries = 3
 	for range tries {
-		x := sim.Pick(d.rand, d.interruptions)
+		x := sim.Pick(d.rand, kinds)
 		step, uses := x.draw(d, o)
 		if step == nil {
 			d.miss()
@@ -200,7 +215,7 @@ func (d *denseStorm) interrupt(o occurrence, when When) {
 		}
 		if d.inject(Fault{When: when, Step: step}, uses) {
 			f := d.drawn[len(d.drawn)-1].fault
-			d.accompany(o, f)
+			d.accompany(o, f, x)
 			if x.sequel != nil {
 				d.appoint(d.world.Now(), func() { x.sequel(d, o, f) })
 			}

@@ -102,7 +102,7 @@ var Families = []Family{
 		{mayDamageDisks, drawDamage("disk bit-rot", Amount{Count, 1})},
 		{mayDamageDisks, drawDamage("disk sync-lies")},
 	}},
-	{"operator", "commands of operators, such as add-member; only in storms that list this family", "", []variant{{mayCommand, drawCommand}}},
+	{"operator", "commands of operators, such as add-member; only in storms that list this family, or if a dense world allows them", "", []variant{{mayCommand, drawCommand}}},
 }
 
 // FamilyNames returns the names of all families.
@@ -123,15 +123,19 @@ func familyNamed(name string) *Family {
 	panic(fmt.Sprintf("faults: there is no family %q", name)) // Storm.Check rejects unknown names
 }
 
-// mayCommand needs the storm to list the family, since not every system survives its commands in any order.
-func mayCommand(d *drawer) bool {
-	o, ok := d.cluster.(Operator)
-	return ok && len(o.Commands()) > 0 && slices.Contains(d.Storm.Families, "operator")
+// commands returns all commands only if the storm lists the family, since not every system survives them in any order.
+func (d *drawer) commands() []string {
+	if o, ok := d.cluster.(Operator); ok && slices.Contains(d.Storm.Families, "operator") {
+		return o.Commands()
+	}
+	return d.Commands
 }
+
+func mayCommand(d *drawer) bool { return len(d.commands()) > 0 }
 
 func drawCommand(d *drawer) (Step, usage) {
 	a := act("do", on(d.pickActive(1)))
-	a.Word = sim.Pick(d.rand, d.cluster.(Operator).Commands())
+	a.Word = sim.Pick(d.rand, d.commands())
 	return a, usage{}
 }
 

@@ -143,7 +143,7 @@ func blockClient(d *denseStorm, o occurrence) (Step, usage) {
 
 func giveCommand(d *denseStorm, o occurrence) (Step, usage) {
 	a := act("do", on(word(o.node)))
-	a.Word = sim.Pick(d.rand, d.cluster.(Operator).Commands())
+	a.Word = sim.Pick(d.rand, d.commands())
 	return a, usage{}
 }
 

@@ -29,7 +29,11 @@ type Storm struct {
 	// Dense adds several interrupting faults a second, of 1 ms to MaxDuration, many of them right after a message or a
 	// disk operation. Only half of the seeds then have the faults above. See [Plan.AddStorm]; Draw ignores it.
 	// If the budget lets all servers be down, the nodes of the listed Roles count as servers too.
+	// If Roles are listed, a third of the seeds consists of failovers of the first.
 	Dense bool
+
+	// Commands are the commands of an [Operator] that the storm gives if Families is nil.
+	Commands []string
 
 	// Deprecated: Use MinFaults and MaxFaults. Values here override them.
 	Least, Most int
@@ -83,6 +87,15 @@ func (s *Storm) Check(c Cluster, end time.Duration) []error {
 	for i, role := range s.Roles {
 		if !slices.Contains(c.Roles(), role) {
 			fail(fmt.Sprintf("roles.%d", i), "unknown role %q%s", role, suggest.Hint(role, c.Roles()))
+		}
+	}
+	var commands []string
+	if o, ok := c.(Operator); ok {
+		commands = o.Commands()
+	}
+	for _, name := range s.Commands {
+		if !slices.Contains(commands, name) {
+			fail("dense", "unknown command %q%s", name, suggest.Hint(name, commands))
 		}
 	}
 	known := FamilyNames()

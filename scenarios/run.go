@@ -257,7 +257,7 @@ func (r *Run) addFaults() []problem {
 
 // checkStorm returns what is wrong with the storm.
 func (r *Run) checkStorm() []problem {
-	storm, end := r.Scenario.Storm, r.Scenario.Run-r.Scenario.moved
+	storm, end := r.stormInWorld(), r.Scenario.Run-r.Scenario.moved
 	if storm == nil {
 		return nil
 	}

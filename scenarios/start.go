@@ -54,19 +54,30 @@ func later(schedule faults.Schedule, by time.Duration) faults.Schedule {
 
 // startDenseStorm lets the storm begin after the first event from the start on. It adds no event, which a saved run would lack.
 func (r *Run) startDenseStorm() {
-	s := r.Scenario
+	s, storm := r.Scenario, r.stormInWorld()
 	if s.moved == 0 {
-		r.Faults.AddStorm(s.Storm, s.Run)
+		r.Faults.AddStorm(storm, s.Run)
 		return
 	}
 	started := false
 	r.World.Invariant("storm", func() error {
 		if now := r.World.Now(); !started && now >= s.moved && now < s.Run {
 			started = true
-			r.Faults.AddStorm(s.Storm, s.Run)
+			r.Faults.AddStorm(storm, s.Run)
 		}
 		return nil
 	})
+}
+
+// stormInWorld returns the storm. A dense one gets the commands that the system allows in the world of this run.
+func (r *Run) stormInWorld() *faults.Storm {
+	s := r.Scenario
+	if !s.isDense() || s.System.Worlds.Commands == nil {
+		return s.Storm
+	}
+	storm := *s.Storm
+	storm.Commands = slices.Concat(storm.Commands, s.System.Worlds.Commands(s, r.Cluster.Values))
+	return &storm
 }
 
 func (s *Scenario) startNote() []string {

@@ -18,6 +18,9 @@ type Worlds struct {
 	// Latencies are upper bounds for the latency of links. With nil, they are 2, 10 and 30 ms, as far as
 	// the budget of the storm allows delays.
 	Latencies []time.Duration
+	// Commands returns the commands of operators that the system survives in a world, in any order. A storm without a
+	// list of families gives them. A command that is listed twice is twice as likely. With nil, it gives none.
+	Commands func(s *Scenario, v Values) []string
 	// Promises limit the draw to worlds in which all checks of the scenario must pass. A check without a
 	// promise must pass in every world that [System.Validate] accepts.
 	Promises []Promise
