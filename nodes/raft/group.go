@@ -38,6 +38,11 @@ type Machine interface {
 	State() []byte // for replicas that are behind
 }
 
+// freezer is a [Machine] that can keep its state for later, which is cheaper than encoding it. Few snapshots are ever read.
+type freezer interface {
+	Freeze() (state func() []byte)
+}
+
 // Group is one of several replicated logs of a server.
 type Group struct {
 	Name string
@@ -153,7 +158,7 @@ func (s *Groups) save(p *sim.Proc, c change) {
 func (g *Group) replay(r record) {
 	if r.Snapshot != nil && r.Snapshot.Index > 0 {
 		first := []kit.Position{{Epoch: r.Snapshot.Term, Index: r.Snapshot.Index}}
-		g.snapshot, g.members = r.Snapshot, r.Snapshot.Members
+		g.snapshot, g.frozen, g.members = r.Snapshot, nil, r.Snapshot.Members
 		g.log = kit.Log[*pb.Entry]{Epochs: kit.Epochs{Firsts: first, Length: r.Snapshot.Index}}
 	}
 	for _, e := range decodeEntries(r.Entries) {
@@ -172,7 +177,7 @@ func (g *Group) start(p *sim.Proc) {
 
 func (g *Group) restore(p *sim.Proc) {
 	if g.applied = g.snapshot.Index; g.applied > 0 {
-		g.state.Restore(p, g.snapshot.Data)
+		g.state.Restore(p, g.wholeSnapshot().Data)
 	}
 }
 
@@ -272,7 +277,12 @@ func (g *Group) apply(p *sim.Proc, e *pb.Entry) {
 func (g *Group) condense() {
 	const every, keep = 500, 50
 	if g.applied >= g.snapshot.Index+every || g.changed > g.snapshot.Index {
-		g.snapshot = &Snapshot{g.applied, g.log.Epoch(g.applied), g.members, g.state.State()}
+		g.snapshot = &Snapshot{Index: g.applied, Term: g.log.Epoch(g.applied), Members: g.members}
+		if f, ok := g.state.(freezer); ok {
+			g.frozen = f.Freeze()
+		} else {
+			g.snapshot.Data = g.state.State()
+		}
 		g.log.Compact(g.applied + 1 - min(keep, g.applied))
 	}
 }

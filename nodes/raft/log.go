@@ -39,6 +39,7 @@ type stored struct {
 	hard     hardState
 	log      kit.Log[*pb.Entry]
 	snapshot *Snapshot
+	frozen   func() []byte // returns the data of the snapshot, if that has none yet
 	members  Members
 	changed  uint64 // index of the entry that last changed the members
 }
@@ -58,8 +59,18 @@ func (s *stored) next(rd *etcd.Ready) (r record, must bool) {
 	return r, r.Snapshot != nil || r.Entries != nil || r.Hard.Term != s.hard.Term || r.Hard.Vote != s.hard.Vote
 }
 
+// wholeSnapshot returns the snapshot with its data.
+func (s *stored) wholeSnapshot() *Snapshot {
+	if s.frozen != nil {
+		s.snapshot.Data, s.frozen = s.frozen(), nil
+	}
+	return s.snapshot
+}
+
 // record returns a change that leads to this data.
-func (s *stored) record() record { return record{s.snapshot, encodeEntries(s.log.After(0)), s.hard} }
+func (s *stored) record() record {
+	return record{s.wholeSnapshot(), encodeEntries(s.log.After(0)), s.hard}
+}
 
 // storage gives the library access to the data on a server's disk.
 type storage struct{ *stored }
@@ -114,5 +125,5 @@ func (s storage) Snapshot() (*pb.Snapshot, error) {
 	if s.snapshot.Index < s.changed {
 		return nil, etcd.ErrSnapshotTemporarilyUnavailable
 	}
-	return s.snapshot.decode(), nil
+	return s.wholeSnapshot().decode(), nil
 }

@@ -144,6 +144,14 @@ func (r *replica) Apply(p *sim.Proc, index uint64, command []byte) {
 // State implements [raft.Machine].
 func (r *replica) State() []byte { return kit.Encode(*r.keyRange) }
 
+// Freeze returns a function that encodes the current state. A shallow copy suffices: commands only append versions, and
+// replace intents and records.
+func (r *replica) Freeze() func() []byte {
+	frozen := *r.keyRange
+	frozen.Rows, frozen.Records = maps.Clone(r.Rows), maps.Clone(r.Records)
+	return func() []byte { return kit.Encode(frozen) }
+}
+
 // Restore implements [raft.Machine]. The server may have missed how its lease ended, so it cannot use it.
 func (r *replica) Restore(_ *sim.Proc, state []byte) {
 	restored := kit.Decode[keyRange](state)
