@@ -30,6 +30,8 @@ type find struct {
 type result struct {
 	spent time.Duration
 	found []find
+	// breaches counts the runs in which a server broke a rule, but no check failed. A sweep lists them, but they are no finds.
+	breaches int
 }
 
 // seconds returns the mean time to a failure. Without a failure it is the time spent, a lower bound.
@@ -63,14 +65,17 @@ func (h *hunter) hunt(storm *scenarios.Scenario, mutant string, counts *actions)
 	var res result
 	for seed := h.from; res.spent < h.limit && len(res.found) < h.finds; seed++ {
 		began := h.clock()
-		check, err := failure(s, scenarios.Options{Seed: seed, Mutant: mutant}, counts)
+		check, breached, err := failure(s, scenarios.Options{Seed: seed, Mutant: mutant}, counts)
 		if err != nil {
 			return res, err
 		}
 		if res.spent += h.clock() - began; check == "" {
+			if breached {
+				res.breaches++
+			}
 			continue
 		}
-		switch control, err := failure(s, scenarios.Options{Seed: seed}, new(actions)); {
+		switch control, _, err := failure(s, scenarios.Options{Seed: seed}, new(actions)); {
 		case err != nil:
 			return res, err
 		case control != "":
@@ -92,10 +97,11 @@ func withoutMutantKnobs(storm *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // failure returns the check of the scenario that a run violates, its outcome if it crashed or hung, or "".
-func failure(s *scenarios.Scenario, o scenarios.Options, counts *actions) (string, error) {
+// It also reports whether a server broke a rule.
+func failure(s *scenarios.Scenario, o scenarios.Options, counts *actions) (check string, breached bool, err error) {
 	run, err := scenarios.NewRun(s, o)
 	if err != nil {
-		return "", err
+		return "", false, err
 	}
 	defer run.Close()
 	report := run.Execute(nil)
@@ -108,12 +114,11 @@ func failure(s *scenarios.Scenario, o scenarios.Options, counts *actions) (strin
 		}
 	}
 	if violated := report.ChecksWith(checker.Violated); len(violated) > 0 {
-		return violated[0], nil
+		check = violated[0]
+	} else if report.Outcome() == sim.Crashed || report.Outcome() == sim.Stuck {
+		check = report.Status
 	}
-	if report.Outcome() == sim.Crashed || report.Outcome() == sim.Stuck {
-		return report.Status, nil
-	}
-	return "", nil
+	return check, len(report.Breaches()) > 0, nil
 }
 
 // clientChecks need only the requests and answers of clients, as do the checks that linearizability implies.

@@ -21,7 +21,7 @@ func counting() hunter {
 
 func TestTableHasARowForEachMutant(t *testing.T) {
 	var out strings.Builder
-	all := table{hunter: counting(), clients: true}
+	all := table{hunter: counting(), clients: time.Minute}
 	if err := all.write(&out, []string{"echo"}); err != nil || !strings.Contains(out.String(), "| linearizable |") {
 		t.Errorf("%v:\n%s", err, &out)
 	}
@@ -63,7 +63,9 @@ func TestClientsCannotLookIntoServers(t *testing.T) {
 }
 
 func TestGainsLeaveOutQuickMutantsAndCountMissesApart(t *testing.T) {
-	took := func(spent time.Duration, failures int) result { return result{spent, make([]find, failures)} }
+	took := func(spent time.Duration, failures int) result {
+		return result{spent: spent, found: make([]find, failures)}
+	}
 	var g gains
 	g.add(took(2*time.Second, 4), took(time.Millisecond, 1))
 	g.add(took(8*time.Second, 0), took(time.Second, 4))   // 32
@@ -80,6 +82,15 @@ func TestMutantOfAnotherWorkloadGetsItsStorm(t *testing.T) {
 	var out strings.Builder
 	all := table{hunter: counting()}
 	if err := all.write(&out, []string{"zab/ignores-tokens"}); err != nil || !strings.Contains(out.String(), "tokens (storm-locks) |") {
+		t.Errorf("%v:\n%s", err, &out)
+	}
+}
+
+func TestBreachIsNoFailure(t *testing.T) {
+	var out strings.Builder
+	all := table{hunter: counting()}
+	if err := all.write(&out, []string{"cache/jitter-forgotten"}); err != nil || !strings.Contains(out.String(), "| none in 5 |") ||
+		!strings.Contains(out.String(), "(runs with a breach: ") {
 		t.Errorf("%v:\n%s", err, &out)
 	}
 }

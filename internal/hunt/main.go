@@ -34,7 +34,7 @@ func main() {
 	flag.IntVar(&t.finds, "finds", 5, "the number of failures over which the time is averaged")
 	flag.Uint64Var(&t.from, "from", uint64(time.Now().Unix()), "the first seed; the default is the clock, so seeds are fresh")
 	flag.StringVar(&t.against, "against", "", "also measure the storm files of this git commit")
-	flag.BoolVar(&t.clients, "clients", true, "also measure with only the checks that clients can make")
+	flag.DurationVar(&t.clients, "clients", 25*time.Second, "the same as -cpu, for a search with only the checks of clients; 0 skips it")
 	shrinks := flag.Bool("shrink", false, "measure how small the first failure of each mutant becomes")
 	flag.Parse()
 	if t.limit <= 0 || t.finds <= 0 {
@@ -92,7 +92,7 @@ func targets(names []string) ([]target, error) {
 type table struct {
 	hunter
 	against string
-	clients bool
+	clients time.Duration // the limit of the search with their checks
 
 	gains       gains
 	now, before actions
@@ -133,10 +133,12 @@ func (t *table) row(m target) ([]string, error) {
 		return nil, err
 	}
 	var clients, before result
-	if seen := clientsOnly(storm); t.clients && all.needsOnly(seen.Checks) {
+	if seen := clientsOnly(storm); t.clients > 0 && all.needsOnly(seen.Checks) {
 		clients = all
-	} else if t.clients {
-		if clients, err = t.hunt(seen, m.mutant, new(actions)); err != nil {
+	} else if t.clients > 0 {
+		h := t.hunter
+		h.limit = min(t.limit, t.clients)
+		if clients, err = h.hunt(seen, m.mutant, new(actions)); err != nil {
 			return nil, err
 		}
 	}
@@ -149,6 +151,8 @@ func (t *table) row(m target) ([]string, error) {
 	seed, check := "", ""
 	if len(all.found) > 0 {
 		seed, check = fmt.Sprint(all.found[0].seed), all.found[0].check
+	} else if all.breaches > 0 {
+		check = fmt.Sprintf("(runs with a breach: %d)", all.breaches)
 	}
 	name := m.String()
 	if m.storm != "storm" {

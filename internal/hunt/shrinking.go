@@ -70,6 +70,6 @@ func (h hunter) shrinkFirst(m target) (*shrunk, error) {
 		return nil, err
 	}
 	r.took = h.clock() - began
-	r.control, err = failure(r.Scenario, scenarios.Options{Seed: r.Scenario.DefaultSeed(), Mutant: scenarios.NoMutant}, new(actions))
+	r.control, _, err = failure(r.Scenario, scenarios.Options{Seed: r.Scenario.DefaultSeed(), Mutant: scenarios.NoMutant}, new(actions))
 	return r, err
 }
