@@ -41,7 +41,7 @@ func of(c *scenarios.Cluster) *Tier { return c.State().(*Tier) }
 
 // settings are the knobs.
 type settings struct {
-	Strategy     string        `default:"aside" draw:"aside aside read-through write-through" choices:"aside read-through write-through write-behind" help:"who reads and writes the database: the client (aside) or the cache; write-behind can lose writes"`
+	Strategy     string        `default:"aside" draw:"aside aside read-through write-through write-behind" choices:"aside read-through write-through write-behind" help:"who reads and writes the database: the client (aside) or the cache; write-behind can lose writes"`
 	Placement    string        `default:"ring" draw:"ring rendezvous jump modulo" choices:"ring rendezvous jump modulo" help:"how keys are assigned to cache nodes; when a node is lost, most keys move with modulo, and many with jump"`
 	VirtualNodes int           `default:"100" min:"1" max:"10000" help:"points of each cache node on the hash ring; more points spread the keys more evenly"`
 	Eviction     string        `default:"lru" draw:"lru lfu" choices:"lru lfu" help:"which entry a full cache node drops: the least recently or the least frequently used"`
@@ -77,15 +77,15 @@ type settings struct {
 
 // mutants break the rules in doc.go.
 type mutants struct {
-	SetsWithoutLease   bool `breaks:"L1: a cache node accepts fills with a revoked lease" scenario:"race-leases" check:"bounded-staleness" seeds:"5"`
+	SetsWithoutLease   bool `breaks:"L1: a cache node accepts fills with a revoked lease" scenario:"race-leases" check:"bounded-staleness" seeds:"5" storm:"storm-slow"`
 	LeasesForAll       bool `breaks:"L2: a cache node grants leases of one key to many clients at once" scenario:"stampede-leases" check:"database-load" seeds:"3"`
-	DeletesBeforeWrite bool `breaks:"L3: a client deletes the key from the cache before it writes to the database" scenario:"race-leases" check:"bounded-staleness" seeds:"5"`
+	DeletesBeforeWrite bool `breaks:"L3: a client deletes the key from the cache before it writes to the database" scenario:"race-leases" check:"bounded-staleness" seeds:"5" storm:"storm-slow"`
 	TTLUnchecked       bool `breaks:"L4: entries never expire" scenario:"lost-invalidation" check:"bounded-staleness" seeds:"5"`
 	JitterForgotten    bool `breaks:"L5: TTLs have no jitter, so entries cached together expire together" scenario:"avalanche-jitter" check:"database-load" seeds:"3"`
-	NegativeStays      bool `breaks:"L6: a write does not delete a negative entry" scenario:"penetration-negative" check:"bounded-staleness" seeds:"5"`
+	NegativeStays      bool `breaks:"L6: a write does not delete a negative entry" scenario:"penetration-negative" check:"bounded-staleness" seeds:"5" storm:"storm-slow"`
 	SharesAcrossWrites bool `breaks:"L7: caches and shares a database read that a write has overtaken" scenario:"read-through" check:"bounded-staleness" seeds:"5" storm:"storm-write-through"`
 	PutsOutOfOrder     bool `breaks:"L8: a write-through cache may apply the writes of a key in another order than the database" scenario:"write-through" check:"linearizable" seeds:"5" storm:"storm-write-through"`
-	DropsLaterWrite    bool `breaks:"L9: when the database has an earlier write of a key, the later one is dropped from the write-behind queue" scenario:"write-behind" check:"acknowledged-writes" seeds:"10"`
+	DropsLaterWrite    bool `breaks:"L9: when the database has an earlier write of a key, the later one is dropped from the write-behind queue" scenario:"write-behind" check:"acknowledged-writes" seeds:"10" storm:"storm-slow"`
 	RingNotUpdated     bool `breaks:"L10: when a client ejects a cache node, the node's keys do not move to other nodes" scenario:"node-dies" check:"hit-rate" seeds:"3"`
 	Unsynced           bool `breaks:"L11: the database acknowledges a write before it is synced to disk" scenario:"database-crash" check:"acknowledged-writes" seeds:"10"`
 	WaitsForever       bool `breaks:"L12: all readers of a key wait for a shared read that a crash of the database has lost" scenario:"lost-read" check:"progress" seeds:"3"`

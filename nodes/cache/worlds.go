@@ -3,6 +3,7 @@ package cache
 import (
 	"slices"
 
+	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -10,8 +11,8 @@ import (
 var worlds = scenarios.Worlds{
 	Nodes: []int{2, 3},
 	Promises: []scenarios.Promise{
-		{Check: "acknowledged-writes", If: ifWritesAtOnce, Holds: writesAtOnce},
-		{Check: "bounded-staleness", If: ifWritesAtOnce, Holds: writesAtOnce},
+		{Check: "acknowledged-writes", If: ifKeepsWrites, Holds: keepsWrites},
+		{Check: "bounded-staleness", If: ifKeepsWrites, Holds: keepsWrites},
 		{Check: "bounded-staleness", If: "ttl is above 0s, by a clock that does not jump", Holds: expires},
 		{Check: "bounded-staleness", If: "strategy=aside has leases", Holds: refusesLateFills},
 		{Check: "linearizable", If: "strategy=write-through and single-flight=true", Holds: hasOneWriter},
@@ -19,10 +20,11 @@ var worlds = scenarios.Worlds{
 	},
 }
 
-const ifWritesAtOnce = "strategy is not write-behind"
+const ifKeepsWrites = "strategy is not write-behind, or no cache node fails or is ejected"
 
-func writesAtOnce(_ *scenarios.Scenario, v scenarios.Values) bool {
-	return v.String("strategy") != "write-behind"
+func keepsWrites(s *scenarios.Scenario, v scenarios.Values) bool {
+	b := &s.Storm.Budget
+	return v.String("strategy") != "write-behind" || b.Down == faults.NoServer && b.PowerLoss == faults.NoServer && neverEjects(s, v)
 }
 
 func expires(s *scenarios.Scenario, v scenarios.Values) bool {

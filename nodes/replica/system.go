@@ -76,7 +76,7 @@ type mutants struct {
 	ShipsBeforeSync        bool `breaks:"P7: the primary sends entries before they are on its own disk" scenario:"power-loss" check:"same-history" seeds:"5" knobs:"fsync=10ms"`
 	PromotesLeast          bool `breaks:"P2: a failover promotes the replica with the oldest log" scenario:"failover-semisync" check:"acknowledged-writes" seeds:"5"`
 	AsksTooFew             bool `breaks:"P2: a failover asks fewer than N-k servers for their logs" scenario:"failover-waits" check:"acknowledged-writes" seeds:"5"`
-	FollowsDeposedPrimary  bool `breaks:"P2: replicas keep following a deposed primary" scenario:"fenced-by-epoch" check:"acknowledged-writes" seeds:"10"`
+	FollowsDeposedPrimary  bool `breaks:"P2: replicas keep following a deposed primary" scenario:"fenced-by-epoch" check:"acknowledged-writes" seeds:"10" storm:"storm-unfenced"`
 	IgnoresDivergence      bool `breaks:"P7: a replica ignores that its log differs from the primary's" scenario:"old-primary-returns" check:"same-history" seeds:"5"`
 	ReplaysEntries         bool `breaks:"P8: after a restart, applies an entry twice" scenario:"restarts" check:"same-state" seeds:"5"`
 	CopyForgetsClients     bool `breaks:"P8: leaves client sessions out of a full copy" scenario:"full-copy" check:"same-state" seeds:"5"`

@@ -8,7 +8,7 @@ services:
   catalog: {balance: shard, list: [exponential 5ms, products.read]}
   ads: {hedge: 30ms, balance: random, breaker: 50%, pick: [lognormal 8ms 1]}
   orders: {concurrency: 4, queue: 10, balance: least-connections, deadline: 800ms, create: [once, exponential 8ms, stock.take, every audit.log, async mail.send]}
-  audit: {replicas: 2, balance: round-robin, log: [1ms]}
+  audit: {replicas: 2, outlier: 0, probe: 100ms, balance: round-robin, log: [1ms]}
   mail: {limit: 15/s, send: [wait 20ms]}
   products: {is: cache, of: rows, ttl: 2s}
   rows: {is: database}

@@ -8,6 +8,6 @@ storm:
   budget: {down: all, power-loss: all, loss: 40%, delay: 300ms, bandwidth: 16KB/s, slow: 30x, clock-drift: 50000ppm, clock-jump: 5s, disk: all}
   roles: [primary, monitors]
   for: 100ms-3s
-run: 8s
+run: 16s
 settle: 5s
 expect: ok
