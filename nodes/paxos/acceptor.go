@@ -36,6 +36,7 @@ func (s *server) learnBallot(p *sim.Proc, ballot uint64) {
 // prepare answers phase 1. The promise must be durable: an acceptor that forgets it can accept a value of an
 // older ballot after the new leader has asked for all votes.
 func (s *server) prepare(p *sim.Proc, m Prepare) Promise {
+	promised := s.Epoch
 	s.learnBallot(p, m.Ballot)
 	if !s.ForgetsPromise {
 		s.Sync(p)
@@ -45,7 +46,11 @@ func (s *server) prepare(p *sim.Proc, m Prepare) Promise {
 	}
 	answer := Promise{Ballot: s.Epoch, Chosen: s.Durable}
 	for _, slot := range slices.Sorted(maps.Keys(s.votes)) {
-		answer.Accepted = append(answer.Accepted, s.votes[slot])
+		v := s.votes[slot]
+		if s.RedatesVotes {
+			v.Ballot = promised
+		}
+		answer.Accepted = append(answer.Accepted, v)
 	}
 	return answer
 }

@@ -83,6 +83,7 @@ type mutants struct {
 	SpareWaits        bool `breaks:"P6: only a leader can tell a spare that it has become an acceptor" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
 	VoteIsNoPromise   bool `breaks:"P2: a vote does not raise the promised ballot, so a value of an older ballot can replace it" scenario:"missed-ballot" check:"one-value-per-slot" seeds:"30"`
 	LearnsOldVote     bool `breaks:"P2: told that a slot is chosen, a server takes its own vote of an older ballot for the value" scenario:"storm" check:"one-value-per-slot" seeds:"10"`
+	RedatesVotes      bool `breaks:"P2: an acceptor reports its votes with the last ballot that it has promised, not with their own" scenario:"storm" check:"one-value-per-slot" seeds:"20"`
 }
 
 // counts become the measures of a run.

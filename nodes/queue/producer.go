@@ -49,6 +49,9 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		s.broker = s.names[s.random.IntN(len(s.names))]
 		p.Sleep(min(10*time.Millisecond, deadline-p.Elapsed()))
 	}
+	if s.ReusesNumbers {
+		s.last.Number--
+	}
 	return checker.Nil, outcome
 }
 

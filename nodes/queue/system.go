@@ -89,7 +89,7 @@ type settings struct {
 	Consumers   int           `default:"2" draw:"1 2 3" min:"1" help:"number of nodes that process events"`
 	Delivery    string        `default:"exactly-once" draw:"at-most-once at-least-once exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
 	Batch       int           `default:"10" draw:"30 100" min:"1" help:"number of events that a consumer takes at a time"`
-	Process     time.Duration `default:"2ms" min:"0s" help:"CPU time of a consumer per event"`
+	Process     time.Duration `default:"2ms" draw:"2ms 2ms 4ms" min:"0s" help:"CPU time of a consumer per event"`
 	Poison      uint64        `default:"0" draw:"0 0 50" help:"one event in this number cannot be processed; 0 means none"`
 	DeadLetters bool          `default:"true" help:"events that cannot be processed go to a dead-letter queue, and have no effect"`
 	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries such an event first"`
@@ -113,6 +113,7 @@ type mutants struct {
 	ServesUnreplicated   bool `breaks:"Q2: consumers get events that some copies lack, and skip those that replace them" scenario:"storm" check:"processed" seeds:"60"`
 	RenumbersRetries     bool `breaks:"Q3: a producer sends an event again under a new sequence number" scenario:"storm" check:"once" seeds:"20"`
 	AcknowledgesDeposed  bool `breaks:"Q1: a replaced primary acknowledges an event once the log of its successor is safe up to that offset" scenario:"deposed-primary" check:"acknowledged-events" seeds:"20"`
+	ReusesNumbers        bool `breaks:"Q1: after a send that timed out, a producer gives the next event the same sequence number" scenario:"storm" check:"acknowledged-events" seeds:"20"`
 }
 
 // counts become the measures of a run.

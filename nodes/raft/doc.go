@@ -66,7 +66,8 @@
 //   - Clocks that jump, and clocks that drift unless reads=lease.
 //
 // Operations succeed while a majority of the members is up and connected. Election timeouts must
-// vary. A cluster that replaces members needs at least three, pre-vote and check-quorum.
+// vary. A cluster that changes members must begin with at least three, and needs pre-vote and
+// check-quorum. If it has shrunk to two, it adds the replacement of a member and removes none.
 //
 // # What it does not survive
 //

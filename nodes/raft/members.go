@@ -31,7 +31,10 @@ func (s *server) change(p *sim.Proc, m sim.Message, c Change) {
 	if slices.Contains(r.Members, c.Add) {
 		c.Add = 0
 	}
-	if !slices.Contains(r.Members, c.Remove) || c.Add == 0 && len(r.Members) <= 2 {
+	// If one of two members leaves, the other can miss the commit. It then needs the vote of a server that has a longer log
+	// and never campaigns. So a cluster that has shrunk to two grows again before it replaces a member.
+	hasShrunk := len(r.Members) < len(s.names)-1-s.Spares && !s.ReplacesOneOfTwo
+	if !slices.Contains(r.Members, c.Remove) || len(r.Members) <= 2 && (c.Add == 0 || hasShrunk) {
 		c.Remove = 0
 	}
 	if s.role == etcd.StateLeader && c.Add+c.Remove != 0 && !r.Changing {

@@ -130,8 +130,11 @@ func (s *server) read(p *sim.Proc, m sim.Message, c kit.Command) {
 	if s.ReadsOldCommit {
 		r.index = s.hard.Commit
 	}
+	if s.JoinsPendingRound && s.round > s.confirmed {
+		r.round = s.round
+	}
 	left := s.lease - s.leaseClock(p)
-	if left > 0 {
+	if left > 0 || s.LeaseUntilDeposed && s.lease != 0 {
 		r.round = 0
 	}
 	s.reads = append(s.reads, r)
@@ -172,6 +175,7 @@ func (s *server) ask(p *sim.Proc) {
 	s.round++
 	s.asked, s.acks = s.leaseClock(p), append(s.acks[:0], s.id)
 	s.heartbeat = &Heartbeat{s.id, s.hard.Term, s.round}
+	s.asks(p)
 	s.askAgain(p)
 	s.count(p)
 }

@@ -1,6 +1,8 @@
 package raft
 
 import (
+	"time"
+
 	etcd "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -12,8 +14,9 @@ import (
 
 // leases remembers what the lease of a leader depends on, as seen from outside.
 type leases struct {
-	confirmed map[string]confirmation // by server: the last leader that it has confirmed
-	givenUp   map[uint64]bool         // terms whose leader has tried to hand over
+	confirmed map[string]confirmation     // by server: the last leader that it has confirmed
+	givenUp   map[uint64]bool             // terms whose leader has tried to hand over
+	asked     map[Heartbeat]time.Duration // when each round began
 }
 
 type confirmation struct {
@@ -21,8 +24,18 @@ type confirmation struct {
 	at   scenarios.Earlier
 }
 
-// confirms is called when the server confirms to a leader that it leads.
+// asks is called when a leader begins a round of heartbeats.
+func (s *server) asks(p *sim.Proc) {
+	if s.Reads == "lease" {
+		s.leases.asked[*s.heartbeat] = p.World().Now()
+	}
+}
+
+// confirms is called when the server confirms to a leader that it leads. A late heartbeat gives no lease.
 func (s *server) confirms(p *sim.Proc, h *Heartbeat) {
+	if p.World().Now() >= s.leases.asked[*h]+s.Lease {
+		return
+	}
 	s.leases.confirmed[s.name] = confirmation{h.Term, scenarios.Now(p, "confirms that "+s.names[h.Leader]+" leads")}
 }
 

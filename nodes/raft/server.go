@@ -60,6 +60,9 @@ func (s *server) start(p *sim.Proc) {
 	if s.RestartForgetsApplied {
 		applied = 0
 	}
+	if s.TermFromLog {
+		s.hard.Term, s.hard.Vote = s.log.Last().Epoch, 0
+	}
 	s.raft = s.open(etcd.Config{
 		ID: s.id, ElectionTick: s.electionTicks(), Applied: applied, AsyncStorageWrites: true,
 		CheckQuorum: s.CheckQuorum, PreVote: s.PreVote, DisableProposalForwarding: s.Followers == "redirect",

@@ -91,6 +91,10 @@ type mutants struct {
 	CountsOldHeartbeats     bool `breaks:"R1: late answers to earlier heartbeats confirm a new read" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
 	TransferKeepsLease      bool `breaks:"R1: a leader that hands over still answers reads under its lease" scenario:"lease-transfer" check:"linearizable" seeds:"5"`
 	LeaseOnWallClock        bool `breaks:"R1: the leader measures its lease with a clock that can jump back" scenario:"lease-clock" check:"linearizable" seeds:"40"`
+	LeaseUntilDeposed       bool `breaks:"R1: a lease lasts until the leader notices that no majority answers" scenario:"lease-clock" check:"linearizable" seeds:"40"`
+	JoinsPendingRound       bool `breaks:"R1: a read shares a round of heartbeats that began before the read arrived" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
+	TermFromLog             bool `breaks:"R8: after a restart, takes its term from the last entry of the log, and has no vote" scenario:"election-power-loss" check:"persistence" seeds:"4"`
+	ReplacesOneOfTwo        bool `breaks:"R3: a cluster that has shrunk to two members replaces one of them" scenario:"last-two" check:"progress" seeds:"10"`
 }
 
 // cluster is the state that the servers and clients of a run share.
@@ -106,7 +110,8 @@ type cluster struct {
 func place(sc *scenarios.Cluster) {
 	c := &cluster{
 		Cluster: kit.NewCluster(sc), settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc),
-		names: append([]string{""}, sc.Servers()...), leases: leases{map[string]confirmation{}, map[uint64]bool{}},
+		names:  append([]string{""}, sc.Servers()...),
+		leases: leases{map[string]confirmation{}, map[uint64]bool{}, map[Heartbeat]time.Duration{}},
 	}
 	c.ElectionMax, c.Heartbeat = max(c.ElectionMin, c.ElectionMax), min(c.Heartbeat, c.ElectionMin/2)
 	c.Oracle.Epoch = "term"

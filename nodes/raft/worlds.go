@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/scenarios"
@@ -10,6 +11,7 @@ import (
 var worlds = scenarios.Worlds{
 	Nodes:     []int{3, 3, 3, 4, 5},
 	Workloads: []string{"register", "cas-register"},
+	Commands:  safeCommands,
 	Promises: []scenarios.Promise{
 		{Check: "linearizable", If: "reads is not local", Holds: func(_ *scenarios.Scenario, v scenarios.Values) bool {
 			return v.String("reads") != "local"
@@ -25,7 +27,7 @@ var worlds = scenarios.Worlds{
 
 const (
 	randomTimeouts = "election-max is above election-min"
-	calmChanges    = "a cluster that replaces members has at least three, pre-vote, check-quorum and time to settle"
+	calmChanges    = "a cluster that changes members has at least three, pre-vote, check-quorum and time to settle"
 )
 
 // hasCalmChanges keeps removed and returning servers from deposing each leader (Ongaro, sections 4.2.3 and 9.6).
@@ -34,7 +36,20 @@ func hasCalmChanges(s *scenarios.Scenario, v scenarios.Values) bool {
 	changes := v.Duration("reconfigure") > 0 && v.Int("spares") > 0
 	until := v.Duration("reconfigure-until")
 	settles := until > 0 && until <= s.Run || v.Duration("reconfigure") > s.Settle/2 // a change can remove the leader
-	return !changes || settles && s.Nodes-v.Int("spares") >= 3 && v.Bool("pre-vote") && v.Bool("check-quorum")
+	operated := s.Storm != nil && slices.Contains(s.Storm.Families, "operator")
+	return (!changes || settles) && (!changes && !operated || survivesChanges(s, v))
+}
+
+func survivesChanges(s *scenarios.Scenario, v scenarios.Values) bool {
+	return s.Nodes-v.Int("spares") >= 3 && v.Bool("pre-vote") && v.Bool("check-quorum")
+}
+
+// safeCommands allows a transfer of the leadership in every world, and changes of members within their promise.
+func safeCommands(s *scenarios.Scenario, v scenarios.Values) []string {
+	if survivesChanges(s, v) {
+		return []string{"transfer-leadership", "transfer-leadership", "add-member", "remove-member"}
+	}
+	return []string{"transfer-leadership"}
 }
 
 // hasSafeLease leaves a margin for clock drift (Ongaro, section 6.4.1).

@@ -59,10 +59,12 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	ObeysOldPrimaries bool `breaks:"S1: a copy accepts writes of a primary that was replaced" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
-	PromotesAnyCopy   bool `breaks:"S1: a server without all documents can become a primary" scenario:"last-copy" check:"acknowledged-writes" seeds:"20"`
-	FollowsTwoMasters bool `breaks:"S1: a server that sees both sides of a partition obeys a master on each side" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
-	IgnoresRivals     bool `breaks:"progress: a server does not learn the terms of the candidates that it rejects, so it cannot win their votes" scenario:"rivals" check:"objectives" seeds:"5"`
+	ObeysOldPrimaries      bool `breaks:"S1: a copy accepts writes of a primary that was replaced" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
+	PromotesAnyCopy        bool `breaks:"S1: a server without all documents can become a primary" scenario:"last-copy" check:"acknowledged-writes" seeds:"20"`
+	FollowsTwoMasters      bool `breaks:"S1: a server that sees both sides of a partition obeys a master on each side" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
+	IgnoresRivals          bool `breaks:"progress: a server does not learn the terms of the candidates that it rejects, so it cannot win their votes" scenario:"rivals" check:"objectives" seeds:"5"`
+	AcknowledgesUnreported bool `breaks:"S1: a primary acknowledges a write that a copy has missed, before the master has removed that copy" scenario:"storm" check:"acknowledged-writes" seeds:"20"`
+	ForgetsOwnVote         bool `breaks:"S1: a candidate does not remember its vote for itself, and can vote for a rival in the same term" scenario:"twin-candidates" check:"acknowledged-writes" seeds:"100"`
 }
 
 // counts become the measures of a run.
@@ -87,7 +89,7 @@ func place(sc *scenarios.Cluster) {
 	c.replication = &insync.Config[Document]{
 		Cluster: sc, Master: "master", Shards: s.Shards, Copies: 1 + s.Replicas, Beat: s.Beat, Silence: s.Silence, Timeout: s.Timeout,
 		Unclean: m.PromotesAnyCopy, ObeysOldPrimaries: m.ObeysOldPrimaries, FollowsTwoMasters: m.FollowsTwoMasters,
-		IgnoresRivals: m.IgnoresRivals,
+		IgnoresRivals: m.IgnoresRivals, AcknowledgesUnreported: m.AcknowledgesUnreported, ForgetsOwnVote: m.ForgetsOwnVote,
 	}
 	for _, name := range c.names {
 		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})

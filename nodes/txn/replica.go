@@ -225,7 +225,7 @@ func (r *replica) get(p *sim.Proc, q Request, m Get) Answer {
 	}
 	if i := row.Intent; i != nil && i.ID == q.Txn.ID {
 		return Answer{Value: i.Value}
-	} else if i != nil && i.At <= m.Limit {
+	} else if i != nil && i.At <= m.Limit && (i.At <= q.At || !r.IgnoresUncertainIntents) {
 		return Answer{Conflict: i.Txn}
 	}
 	if newest := row.before(m.Limit); newest.At > q.At {
@@ -241,6 +241,7 @@ func (r *replica) noteRead(key string, at Time, txn string) {
 	r.latest = max(r.latest, at)
 	r.reads[key] = r.reads[key].and(at, txn)
 	r.rules.reads[key] = r.rules.reads[key].and(at, txn)
+	r.leases[key] = max(r.leases[key], r.Lease.Number)
 	note(r.checked, txn, key, at)
 }
 

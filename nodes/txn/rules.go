@@ -12,6 +12,7 @@ import (
 // protocol was broken.
 type rules struct {
 	reads    map[string]lastRead        // by key, like that of its leaseholders, which forget theirs in a crash
+	leases   map[string]uint64          // by key: the newest lease under which it was read
 	checked  map[string]map[string]Time // by transaction and key: up to this time it has read the key
 	intents  map[string]map[string]int  // by transaction and key: the last step that a replica has stored
 	resolved map[string]resolution      // by transaction
@@ -25,7 +26,10 @@ type resolution struct {
 }
 
 func newRules() rules {
-	return rules{map[string]lastRead{}, map[string]map[string]Time{}, map[string]map[string]int{}, map[string]resolution{}}
+	return rules{
+		reads: map[string]lastRead{}, leases: map[string]uint64{}, checked: map[string]map[string]Time{},
+		intents: map[string]map[string]int{}, resolved: map[string]resolution{},
+	}
 }
 
 func note[V any](all map[string]map[string]V, txn, key string, v V) {
@@ -51,9 +55,9 @@ func (r *replica) shows(p *sim.Proc, q Request, limit Time) {
 	}
 }
 
-// writes is called when a leaseholder has chosen the time of a write.
+// writes is called when a leaseholder has chosen the time of a write. Under a replaced lease, the log will refuse the write.
 func (r *replica) writes(p *sim.Proc, i *Intent, key string) {
-	if last := r.rules.reads[key]; last.At >= i.At && last.Txn != i.ID {
+	if last := r.rules.reads[key]; last.At >= i.At && last.Txn != i.ID && r.Lease.Number >= r.leases[key] {
 		r.Breach(p, "%s lets a transaction change %s in the past, although another one has read it at a later time", r.name, key)
 	}
 }

@@ -48,7 +48,7 @@ type settings struct {
 	Commit     string        `default:"parallel" draw:"parallel parallel sequential" choices:"parallel sequential" help:"a transaction writes its record while its intents are replicated, or afterwards"`
 	CommitWait bool          `default:"false" help:"before it answers, a gateway waits for max-offset, so that every clock has passed the commit, as Spanner does"`
 	MaxOffset  time.Duration `default:"500ms" min:"0s" help:"the largest difference between two clocks that the servers expect"`
-	Lease      time.Duration `default:"3s" min:"10ms" help:"how long a lease lasts; must be above max-offset"`
+	Lease      time.Duration `default:"3s" draw:"1500ms 1500ms 3s" min:"10ms" help:"how long a lease lasts; must be above max-offset"`
 	SplitAt    int           `default:"8" draw:"2 8" min:"1" help:"a range with more keys is split"`
 	Move       time.Duration `default:"0s" draw:"0s 100ms 300ms 1s" min:"0s" help:"interval at which a leaseholder moves a random replica, or its lease; 0s means never"`
 	Replicas   int           `default:"3" min:"1" help:"number of replicas of each range"`
@@ -61,16 +61,17 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	CommitsUnproven    bool `breaks:"T1: a transaction commits without waiting for its intents" scenario:"moves" check:"isolated" seeds:"5"`
-	RecoversBlindly    bool `breaks:"T1: an intent that was resolved already counts as never written" scenario:"crashes" check:"isolated" seeds:"20"`
-	ForgetsReads       bool `breaks:"T1: a transaction writes a key at a time at which another one has read it" scenario:"clocks" check:"isolated" seeds:"5"`
-	SkipsRefresh       bool `breaks:"T1: a transaction commits later than it has read, and does not check its reads again" scenario:"clocks" check:"isolated" seeds:"5"`
-	SkipsLostIntent    bool `breaks:"T1: a write builds on an older intent of its transaction, and hides that the one between them got lost" scenario:"lease-changes" check:"isolated" seeds:"20"`
-	IgnoresUncertainty bool `breaks:"T2: a read ignores values that are newer than itself by less than max-offset" scenario:"clocks" check:"linearizable-keys" seeds:"5"`
-	IgnoresExpiry      bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
-	ResumesLease       bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
-	RepeatsCommitted   bool `breaks:"T1: a gateway that misses an intent starts again, although others may have committed the transaction" scenario:"overtaken-commit" check:"isolated" seeds:"20"`
-	LeaseForgetsReads  bool `breaks:"T1: a new leaseholder allows writes before its lease, under the reads of the last one" scenario:"moving-reads" check:"isolated" seeds:"10"`
+	CommitsUnproven         bool `breaks:"T1: a transaction commits without waiting for its intents" scenario:"moves" check:"isolated" seeds:"5"`
+	RecoversBlindly         bool `breaks:"T1: an intent that was resolved already counts as never written" scenario:"crashes" check:"isolated" seeds:"20"`
+	ForgetsReads            bool `breaks:"T1: a transaction writes a key at a time at which another one has read it" scenario:"clocks" check:"isolated" seeds:"5"`
+	SkipsRefresh            bool `breaks:"T1: a transaction commits later than it has read, and does not check its reads again" scenario:"clocks" check:"isolated" seeds:"5"`
+	SkipsLostIntent         bool `breaks:"T1: a write builds on an older intent of its transaction, and hides that the one between them got lost" scenario:"lease-changes" check:"isolated" seeds:"20"`
+	IgnoresUncertainty      bool `breaks:"T2: a read ignores values that are newer than itself by less than max-offset" scenario:"clocks" check:"linearizable-keys" seeds:"5"`
+	IgnoresExpiry           bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
+	ResumesLease            bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
+	RepeatsCommitted        bool `breaks:"T1: a gateway that misses an intent starts again, although others may have committed the transaction" scenario:"overtaken-commit" check:"isolated" seeds:"20" storm:"storm-clocks"`
+	LeaseForgetsReads       bool `breaks:"T1: a new leaseholder allows writes before its lease, under the reads of the last one" scenario:"moving-reads" check:"isolated" seeds:"10"`
+	IgnoresUncertainIntents bool `breaks:"T2: a read ignores intents that are newer than itself by less than max-offset" scenario:"clocks" check:"linearizable-keys" seeds:"20" knobs:"fsync=30ms"`
 }
 
 // counts become the measures of a run.

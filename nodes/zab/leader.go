@@ -103,7 +103,7 @@ func (s *server) teach(p *sim.Proc, conn *sim.Conn) {
 	if err != nil || !ok {
 		return
 	}
-	if !s.Leads && ack.Log.Last().After(s.Last()) {
+	if !s.Leads && s.isNewer(ack.Log.Last(), s.Last()) {
 		t.over = true // the follower may have committed entries that this server lacks
 		return
 	}
@@ -191,7 +191,7 @@ func (s *server) commit(p *sim.Proc, t *term) {
 		}
 		last = next
 	}
-	if last >= t.began && last > s.Applied {
+	if (last >= t.began || s.CountsOldEntries) && last > s.Applied {
 		s.Apply(p, last)
 	}
 }

@@ -65,7 +65,7 @@ func (s *server) elect(p *sim.Proc) Notice {
 		if n.Leads && n.Epoch >= s.Epoch {
 			return n
 		}
-		if n.Last.After(best.Last) || n.Last == best.Last && n.From > best.From {
+		if s.isNewer(n.Last, best.Last) || !s.isNewer(best.Last, n.Last) && n.From > best.From {
 			best = n
 		}
 	}
@@ -73,6 +73,14 @@ func (s *server) elect(p *sim.Proc) Notice {
 		return notices[i] // it must learn that this server needs a newer epoch
 	}
 	return best
+}
+
+// isNewer compares the ends of two logs.
+func (s *server) isNewer(a, b kit.Position) bool {
+	if s.ComparesLengths {
+		return a.Index > b.Index
+	}
+	return a.After(b)
 }
 
 // follow learns from a leader until the connection is silent for too long.

@@ -76,6 +76,8 @@ type mutants struct {
 	LeavesOrphans          bool `breaks:"progress: after a lost answer, a client keeps a key alive that it does not know of, and blocks the lock" scenario:"lock-lost-answer" check:"progress" seeds:"5" storm:"storm-locks"`
 	CommitsInherited       bool `breaks:"Z4: a new leader commits its old entries before a majority has them (ZOOKEEPER-3911)" scenario:"brief-leader" check:"leader-completeness" seeds:"5"`
 	AcknowledgesHistory    bool `breaks:"Z5: a follower acknowledges the history of a new leader before it is on its disk (ZOOKEEPER-4646)" scenario:"storm" check:"persistence" seeds:"40"`
+	CountsOldEntries       bool `breaks:"Z4: a leader commits entries of older epochs by counting their copies (Ongaro, section 3.6.2)" scenario:"half-a-history" check:"leader-completeness" seeds:"3"`
+	ComparesLengths        bool `breaks:"Z4: an election prefers the longest log, whatever its epochs" scenario:"storm" check:"leader-completeness" seeds:"40"`
 }
 
 // counts become the measures of a run.

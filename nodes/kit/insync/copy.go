@@ -177,6 +177,9 @@ func (s *Server[E]) feed(p *sim.Proc, i int, term uint64, to string) {
 		case !s.needs(i, to):
 			p.Sleep(s.config.Beat)
 			continue
+		case s.config.AcknowledgesUnreported:
+			r.has[to] = len(r.Entries)
+			s.advance(i)
 		}
 		if st, err := kit.Call[State](p, s.master, Report{i, sh.Version, to, err == nil}, s.config.Timeout, s.Handle); err == nil {
 			s.apply(p, st)

@@ -45,6 +45,9 @@ type Config[E comparable] struct {
 	FollowsTwoMasters bool // a server that sees both sides of a partition obeys a master on each side
 	ForgetsTail       bool // after a restart, a copy drops writes that other copies may lack
 	IgnoresRivals     bool // a server does not learn the terms of the candidates that it rejects
+	ForgetsOwnVote    bool // a candidate does not remember its vote for itself
+
+	AcknowledgesUnreported bool // a primary does not wait until the master has removed a copy that failed
 
 	// Seen from outside:
 	servers map[string]*Server[E]

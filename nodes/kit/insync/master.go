@@ -62,7 +62,7 @@ func (s *Server[E]) vote(p *sim.Proc, v Vote) (any, error) {
 	if v.Term <= s.term || !s.config.FollowsTwoMasters && (s.accepted.After(v.Newer) || v.Try && follows) {
 		return nil, sim.ErrUnavailable
 	}
-	if !v.Try {
+	if forgets := s.config.ForgetsOwnVote && v.From == s.name; !v.Try && !forgets {
 		s.term = v.Term
 		s.write(p, change[E]{Term: s.term})
 	}
@@ -74,6 +74,9 @@ func (s *Server[E]) lead(p *sim.Proc, term uint64) {
 	m := &master{heard: map[string]time.Duration{}, ids: map[string]uint64{}}
 	for _, name := range s.config.Servers() {
 		m.heard[name], m.ids[name] = p.Elapsed(), s.accepted.Members[name] // until their first answer is due
+	}
+	if s.config.ForgetsOwnVote {
+		s.term = max(s.term, term)
 	}
 	s.leads = m
 	s.config.Milestone(p, "becomes "+s.config.Master)

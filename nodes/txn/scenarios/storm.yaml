@@ -2,7 +2,6 @@ scenario: storm
 shows: Random crashes, partitions, bad disks and clocks within the expected offset, while ranges move.
 tags: [chaos testing, serializability, rebalancing]
 system: txn
-knobs: {lease: 1500ms}
 workload: {clients: 4, keys: 6, every: 50ms, timeout: 2s}
 storm:
   dense: true
@@ -10,6 +9,6 @@ storm:
   roles: [leaseholder]
   faults: 1-12
   for: 100ms-4s
-run: 8s
+run: 20s
 settle: 13s
 expect: ok

@@ -9,6 +9,6 @@ storm:
   roles: [leader]
   faults: 1-12
   for: 100ms-4s
-run: 8s
+run: 16s
 settle: 8s
 expect: ok
