@@ -37,7 +37,7 @@ func (s *Scenario) former() *Scenario {
 	if err != nil {
 		return nil
 	}
-	knobs := former.Knobs
+	knobs, described := former.Knobs, former.System
 	for name, value := range s.Knobs { // order-free: into a map
 		if value != unchanged.Knobs[name] {
 			knobs[name] = value
@@ -48,6 +48,9 @@ func (s *Scenario) former() *Scenario {
 		if to.Field(i).CanSet() && !reflect.DeepEqual(from.Field(i).Interface(), base.Field(i).Interface()) {
 			to.Field(i).Set(from.Field(i))
 		}
+	}
+	if s.describer != nil { // each reading makes a new system, so a difference is no change
+		former.System = described
 	}
 	former.Name, former.Knobs, former.drawn = s.Name, knobs, []drawnValue{}
 	return former
