@@ -38,6 +38,7 @@ var System = &scenarios.System{
 		}},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: files,
 	Place:     place,
 	Connect: func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session {

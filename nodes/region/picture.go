@@ -57,12 +57,13 @@ func (c *cluster) group(name string) picture.Group {
 	if c.around.World().Lookup(c.directory).Field("sends customers to") == name || c.Prepared == active {
 		region.Note = "gets the customers"
 	}
-	for _, l := range s.logs {
+	other := c.servers[s.other]
+	for i, l := range s.logs {
 		shop := picture.Member{Name: "shop", Version: newest(l.epochs).Number, Note: fmt.Sprint(len(l.orders), " orders")}
 		if shop.Idle = l.writer() != name; shop.Idle {
 			shop.Name = "standby"
-		} else if only := len(l.orders) - l.there; only > 0 {
-			shop.Note += fmt.Sprint(", ", only, " not copied")
+		} else if other != nil && len(l.orders) > len(other.logs[i].orders) {
+			shop.Note += fmt.Sprint(", ", len(l.orders)-len(other.logs[i].orders), " not copied")
 		}
 		region.Members = append(region.Members, shop)
 	}

@@ -35,6 +35,7 @@ var System = &scenarios.System{
 		{Name: "storage", Help: "the node that has the checkpoints", Find: func(c *scenarios.Cluster) []string { return []string{of(c).controller} }},
 	},
 	Worlds:    worlds,
+	Picture:   shapes,
 	Scenarios: texts,
 	Place:     place,
 	Connect:   func(sc *scenarios.Cluster, _ *sim.Proc) workload.Session { return session{of(sc)} },
