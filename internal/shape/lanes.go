@@ -147,23 +147,19 @@ func (s *sheet) step(p step, g laneGrid, y int, begin time.Duration) int {
 		tone = Warn
 	case p.kind == phaseStep:
 		tone = Strong
+	case p.part > 0:
+		tone = series(p.part - 1)
 	}
 	if g.left > 0 {
 		s.note(0, y, g.left-1, "+"+record.Duration(p.at-begin), Soft)
 	}
 	from, to := g.x[p.from], g.x[p.to]
-	write := func(x, y int, text string) {
-		text = shorten(text, s.Columns-g.left)
-		s.centred(max(x, g.left+width(text)/2), y, text, tone)
-	}
 	if from == to {
-		write(from, y, p.words())
+		s.across(g, from, y, wrap(p.words(), s.Columns-g.left, 1), tone)
 		return 1
 	}
 	lines := s.label(p, g)
-	for i, line := range lines {
-		write((from+to+1)/2, y+i, line)
-	}
+	s.across(g, (from+to+1)/2, y, lines, tone)
 	arrow := Mark{Kind: Arrow, X: min(from, to) + 1, Y: y + len(lines), W: max(to-from, from-to) - 1, Tone: tone, Cut: p.lost}
 	if to > from {
 		arrow.Align = Right
@@ -181,6 +177,21 @@ func (s *sheet) step(p step, g laneGrid, y int, begin time.Duration) int {
 	}
 	s.add(arrow)
 	return len(lines) + 1
+}
+
+// across writes some lines over the lanes, around a column as far as the edges allow.
+func (s *sheet) across(g laneGrid, middle, y int, lines []string, tone Tone) {
+	w := 0
+	for _, line := range lines {
+		w = max(w, width(line))
+	}
+	for i, line := range lines {
+		m := Mark{Kind: Text, X: max(min(middle-w/2, s.Columns-w), g.left), Y: y + i, W: width(line), Text: line, Tone: tone, Fill: Solid}
+		if len(lines) == 1 {
+			m.Align = Middle
+		}
+		s.add(m)
+	}
 }
 
 // lane draws the line of a node beside the steps. It is thick while the node holds something, and dotted while it does not run.

@@ -187,7 +187,12 @@ func (s *sheet) log(l picture.Log, g logGrid, y int) int {
 		s.row(0, y, g.left-1, c.Node, c.Leads)
 		good := agreed(c, leader)
 		lacks := s.lacks(c, leader)
-		s.entries(g, y, first, end, func(entry uint64) Mark { return s.entry(c, terms, good, lacks, entry) })
+		s.entries(g, y, first, end, func(from, to uint64) Mark {
+			if from <= c.Last { // the end of a copy can lie within a cell
+				to = min(to, c.Last)
+			}
+			return s.entry(c, terms, good, lacks, to)
+		})
 		if c.Followed > first && c.Followed <= c.Last {
 			s.pin(g.left+int((c.Followed-first-1)/g.scale)*g.step, y, g.step)
 		}
@@ -240,13 +245,13 @@ func (s *sheet) entry(c picture.Copy, terms []uint64, good, lacks, entry uint64)
 	return m
 }
 
-// entries draws the entries after first, up to end. Each cell looks like its last entry, and equal cells form one bar.
-func (s *sheet) entries(g logGrid, y int, first, end uint64, look func(entry uint64) Mark) {
+// entries draws the entries after first, up to end. Cells that look the same form one bar.
+func (s *sheet) entries(g logGrid, y int, first, end uint64, look func(from, to uint64) Mark) {
 	var bars []Mark
 	for cell := range g.cells {
 		m := Mark{Tone: Soft, Fill: Dotted}
 		if before := first + uint64(cell)*g.scale; before < end {
-			m = look(min(before+g.scale, end))
+			m = look(before+1, min(before+g.scale, end))
 		}
 		if n := len(bars) - 1; n >= 0 && bars[n].Tone == m.Tone && bars[n].Fill == m.Fill && bars[n].Text == m.Text {
 			bars[n].W += g.step

@@ -57,9 +57,10 @@ func lanesOf(shapes []picture.Shape) (picture.Lanes, bool) {
 // watched is a transaction whose phases are being recorded.
 type watched struct {
 	*Transaction
-	seen uint64             // the event after which it was looked at last, or 0
-	last uint64             // the event of its last message
-	said map[[2]string]step // by node and name
+	seen    uint64             // the event after which it was looked at last, or 0
+	last    uint64             // the event of its last message
+	said    map[[2]string]step // by node and name
+	holding int                // the number of those that are open
 }
 
 // addPhases runs the scenario up to an event, and adds a step whenever a server enters another phase of a transaction.
@@ -71,12 +72,22 @@ func (c *Camera) addPhases(ctx context.Context, waiting []*Transaction, end uint
 	lanes, _ := lanesOf(c.scenario.System.Picture(c.run.Cluster, c.Follows))
 	w := c.run.World
 	var active []*watched
+	var touched []*sim.Node // since the last look: no other can have changed
+	defer w.Observe(sim.ObserverFunc(func(e *sim.Event) {
+		if len(active) == 0 || len(touched) > 0 && touched[len(touched)-1].Name() == e.Node {
+			return
+		}
+		if n := w.Lookup(e.Node); n != nil {
+			touched = append(touched, n)
+		}
+	}))()
 	for (len(waiting) > 0 || len(active) > 0) && w.Events() < end {
 		for ; len(waiting) > 0 && waiting[0].steps[0].event <= w.Events(); waiting = waiting[1:] {
 			t := waiting[0]
-			active = append(active, &watched{t, 0, t.steps[len(t.steps)-1].event, map[[2]string]step{}})
+			active = append(active, &watched{Transaction: t, last: t.steps[len(t.steps)-1].event, said: map[[2]string]step{}})
 		}
-		active = slices.DeleteFunc(active, func(t *watched) bool { return !t.look(w, lanes) })
+		active = slices.DeleteFunc(active, func(t *watched) bool { return !t.look(w, touched, lanes) })
+		touched = touched[:0]
 		next, before := w.Events()+1, w.Events()
 		if len(active) == 0 && len(waiting) > 0 {
 			next = waiting[0].steps[0].event
@@ -86,38 +97,49 @@ func (c *Camera) addPhases(ctx context.Context, waiting []*Transaction, end uint
 		}
 	}
 	for _, t := range active {
-		t.look(w, lanes)
+		t.look(w, touched, lanes)
 	}
 	return nil
 }
 
-// look adds the phases that have changed. It reports whether more can follow.
-func (t *watched) look(w *sim.World, lanes picture.Lanes) (open bool) {
-	event := w.Events()
-	if t.seen > 0 { // a server changes before it tells others
-		event = min(t.seen+1, event)
+// look adds the phases that have changed on some nodes, or on any if it is the first look. It reports whether more can follow.
+func (t *watched) look(w *sim.World, nodes []*sim.Node, lanes picture.Lanes) bool {
+	event := min(t.seen+1, w.Events()) // a server changes before it tells others
+	if t.seen == 0 {
+		event, nodes = w.Events(), w.Nodes()
 	}
 	t.seen = w.Events()
-	for _, n := range w.Nodes() {
+	for _, n := range nodes {
+		if !n.Up() || n.Client() {
+			continue
+		}
 		for _, name := range t.names {
-			key := [2]string{n.Name(), name}
-			if n.Up() && !n.Client() {
-				text, phase := lanes.State(n.Name(), name)
-				if text == "" && t.said[key].holds() {
-					text, phase = "holds nothing", released
-				}
-				if text != "" && text != t.said[key].text {
-					t.said[key] = step{
-						kind: phaseStep, event: event, at: w.Now(), from: n.Name(), to: n.Name(), text: text,
-						bad: phase == picture.Undone, transaction: name, phase: phase,
-					}
-					t.steps = append(t.steps, t.said[key])
-				}
-			}
-			open = open || t.said[key].holds()
+			p := step{kind: phaseStep, event: event, at: w.Now(), from: n.Name(), to: n.Name(), transaction: name}
+			p.text, p.phase = lanes.State(n.Name(), name)
+			t.change(p)
 		}
 	}
-	return open || w.Events() <= t.last
+	return t.holding > 0 || w.Events() <= t.last
+}
+
+// change adds a phase, unless the server was in it already.
+func (t *watched) change(p step) {
+	key := [2]string{p.from, p.transaction}
+	before := t.said[key]
+	if p.text == "" && before.holds() {
+		p.text, p.phase = "holds nothing", released
+	}
+	if p.text == "" || p.text == before.text {
+		return
+	}
+	if before.holds() {
+		t.holding--
+	}
+	if p.holds() {
+		t.holding++
+	}
+	p.bad = p.phase == picture.Undone
+	t.said[key], t.steps = p, append(t.steps, p)
 }
 
 // released is the phase of a server that no longer knows an open transaction.

@@ -134,7 +134,7 @@ func (s *sheet) holding(node string, has picture.Holding, tone Tone) Mark {
 	return look(tone, Soft, Light, "replica")
 }
 
-// ring draws the pieces as a circle at the left, in the colours of their owners, and returns its width.
+// ring draws the pieces as a circle at the left, each as its best copy looks, and returns its width.
 func (s *sheet) ring(p picture.Placement) int {
 	const turn = 1000
 	rows := min(s.Rows, s.Columns/9) | 1
@@ -144,10 +144,10 @@ func (s *sheet) ring(p picture.Placement) int {
 	columns, top := rows*5/2, (s.Rows-rows)/2
 	edges := columnsOf(p.Pieces, 0, turn)
 	for i, piece := range p.Pieces {
-		m := Mark{Tone: Warn, Fill: Hollow}
+		m, best := Mark{Tone: Warn, Fill: Hollow}, picture.Lost
 		for k, h := range p.Holders {
-			if i < len(h.Has) && h.Has[i] == picture.Owner {
-				m = s.holding(h.Node, picture.Owner, series(k))
+			if i < len(h.Has) && h.Has[i] != picture.Absent && h.Has[i] < best && s.state(h.Node) != Down {
+				m, best = s.holding(h.Node, h.Has[i], series(k)), h.Has[i]
 			}
 		}
 		m.Kind, m.Y, m.W, m.H, m.From, m.To = Arc, top, columns, rows, edges[i], edges[i+1]

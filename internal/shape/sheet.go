@@ -49,13 +49,6 @@ func (s *sheet) note(x, y, columns int, text string, tone Tone) {
 	s.text(x, y, columns, text, tone)
 }
 
-// centred writes a text around a column, as far as the edges allow.
-func (s *sheet) centred(x, y int, text string, tone Tone) {
-	text = shorten(text, s.Columns)
-	w := width(text)
-	s.add(Mark{Kind: Text, X: max(min(x-w/2, s.Columns-w), 0), Y: y, W: w, Text: text, Tone: tone, Align: Middle, Fill: Solid})
-}
-
 // sign is the number of columns before the name of a server.
 const sign = 2
 

@@ -30,6 +30,7 @@ var published = map[string]string{
 	"cache/storm": "Placement Network", "files/storm": "Placement Network", "search/storm": "Placement Network",
 	"commit/storm": "Lanes Network", "saga/storm": "Lanes Network", "bank/storm": "Lanes Network",
 	"chain/storm": "Tree Network", "app/kubernetes": "Groups Network", "edge/storm": "Groups Network",
+	"training/storm": "Logs Network", "devices/storm": "Groups Network",
 }
 
 // shot is a recorded run with its camera.
@@ -225,6 +226,19 @@ func TestPlacementMarksTheKeyOfTheStory(t *testing.T) {
 	}
 }
 
+func TestLogsMarkTheLostWrite(t *testing.T) {
+	x := shoot(t, "replica/split-brain", scenarios.Options{Seed: 1})
+	var marked []string
+	for _, own := range x.take(t, x.tape.ByTime(9*time.Second))[0].(picture.Logs)[0].Copies {
+		if own.Followed > 0 {
+			marked = append(marked, own.Node)
+		}
+	}
+	if !slices.Equal(marked, []string{"n1"}) {
+		t.Errorf("the write %+v is marked on %q, expected only on the old primary", x.Follows, marked)
+	}
+}
+
 func TestLanesHaveStatements(t *testing.T) {
 	w, tape := sim.New(sim.Config{Seed: 1}), record.New(record.Options{})
 	defer w.Close()
@@ -251,6 +265,43 @@ func TestLanesHaveStatements(t *testing.T) {
 	}
 	if want := []string{"c1 to db: SELECT n FROM stock → 4"}; !slices.Equal(got, want) {
 		t.Errorf("the steps are %q, expected %q", got, want)
+	}
+}
+
+// TestStatementThatWaitedForALock has a server that answers the second client while it serves the first one.
+func TestStatementThatWaitedForALock(t *testing.T) {
+	w, tape := sim.New(sim.Config{Seed: 1}), record.New(record.Options{})
+	defer w.Close()
+	w.Node("db", func(p *sim.Proc) {
+		p.Handle(func(p *sim.Proc, m sim.Message) {
+			log := func(client, text string) {
+				p.Log("%v", statement.Line{Client: client, Statements: []statement.Statement{{Text: text}}})
+			}
+			if log(m.From, m.Body.(string)); m.Body == "commit" {
+				log("c2", "UPDATE stock")
+			}
+		})
+	})
+	for client, texts := range map[string][]string{"c1": {"begin", "commit"}, "c2": {"begin"}} {
+		w.Client(client, func(p *sim.Proc) {
+			defer p.Span("order").End()
+			for _, text := range texts {
+				p.Send("db", text)
+				p.Sleep(100 * time.Millisecond)
+			}
+		})
+	}
+	tape.Watch(w)
+	w.Run(time.Second)
+	tape.Finish()
+	got := map[string][]string{}
+	for _, found := range collect(tape, picture.Lanes{Request: func(any) (text, name string) { return "", "" }}).all {
+		for _, p := range found.steps {
+			got[found.operations[0].Client] = append(got[found.operations[0].Client], p.text)
+		}
+	}
+	if want := (map[string][]string{"c1": {"begin", "commit"}, "c2": {"begin", "UPDATE stock"}}); !reflect.DeepEqual(got, want) {
+		t.Errorf("the statements are %q, expected %q", got, want)
 	}
 }
 

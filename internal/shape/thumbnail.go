@@ -9,8 +9,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// ThumbnailSize is the grid of a [Thumbnail].
-var ThumbnailSize = Size{Columns: 46, Rows: 10}
+var thumbnailSize = Size{Columns: 46, Rows: 10}
 
 // Thumbnail returns the first shape of a scenario at a moment, without any text. It returns nil if the system has none.
 func Thumbnail(s *scenarios.Scenario, at time.Duration) ([]Mark, error) {
@@ -43,7 +42,7 @@ func Thumbnail(s *scenarios.Scenario, at time.Duration) ([]Mark, error) {
 	}
 	shape := Find(s.System.Picture(run.Cluster, scenarios.Subject{}), views[0])
 	moment := NewMoment(tape.At(tape.Events()), scenarios.Subject{}, transactions[:(len(transactions)+1)/2])
-	marks := slices.DeleteFunc(body(shape, moment, ThumbnailSize).marks, func(m Mark) bool { return m.Kind == Text })
+	marks := slices.DeleteFunc(body(shape, moment, thumbnailSize).marks, func(m Mark) bool { return m.Kind == Text || m.Kind == Band })
 	for i := range marks {
 		marks[i].Text, marks[i].Node, marks[i].ID = "", "", ""
 	}

@@ -3,6 +3,8 @@ package shape
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -32,6 +34,7 @@ type step struct {
 	text        string
 	lost, bad   bool
 	repeats     int
+	part        int    // of a message: the number of its operation, from 1, if several are shown together
 	transaction string // of a phase
 	phase       picture.Phase
 }
@@ -69,8 +72,15 @@ type collector struct {
 	all    []*Transaction
 	byRoot map[uint64]*Transaction
 	byName map[string]*Transaction
-	sent   map[uint64]request // by event: messages and statements
+	sent   map[uint64]request          // by event: messages and statements
+	latest map[string]*Transaction     // by client
+	open   map[connection]*Transaction // those in which an SQL transaction has begun
 	faults []step
+}
+
+type connection struct {
+	server, client string
+	number         int
 }
 
 type request struct {
@@ -82,6 +92,7 @@ type request struct {
 func collect(run *record.Run, lanes picture.Lanes) *collector {
 	c := &collector{
 		Lanes: lanes, run: run, byRoot: map[uint64]*Transaction{}, byName: map[string]*Transaction{}, sent: map[uint64]request{},
+		latest: map[string]*Transaction{}, open: map[connection]*Transaction{},
 	}
 	const most, stretch = record.Budget * 7 / 8, 1024 // events
 	var events []uint64
@@ -112,6 +123,7 @@ func (c *collector) add(e *sim.Event) {
 		c.statements(e)
 		return
 	case sim.KindCrash:
+		maps.DeleteFunc(c.open, func(on connection, _ *Transaction) bool { return on.server == e.Node || on.client == e.Node })
 		fault.kind, fault.text, fault.bad = stopStep, "crashes", true
 	case sim.KindPause:
 		fault.kind, fault.text, fault.bad = stopStep, "is paused", true
@@ -136,7 +148,7 @@ func (c *collector) of(event uint64, name string) *Transaction {
 			return nil
 		}
 		t = &Transaction{operations: []record.Operation{op}}
-		c.byRoot[root], c.all = t, append(c.all, t)
+		c.byRoot[root], c.latest[op.Client], c.all = t, t, append(c.all, t)
 	}
 	if name != "" {
 		c.byName[name], t.names = t, append(t.names, name)
@@ -170,6 +182,10 @@ func (c *collector) message(e *sim.Event) {
 			return
 		}
 		t = c.of(e.Number, name)
+		// A program that has waited for a lock goes on in the name of the operation that released it.
+		if own := c.latest[e.Peer]; own != nil && name == "" && (t == nil || t.operations[0].Client != e.Peer) {
+			t = own
+		}
 	}
 	if t == nil || p.text == "" || e.Node == e.Peer {
 		return
@@ -179,13 +195,29 @@ func (c *collector) message(e *sim.Event) {
 	c.sent[e.Number], t.steps = request{t, e.Body}, append(t.steps, p)
 }
 
+var (
+	begins  = regexp.MustCompile(`(?i)^(begin|start transaction)\b`)
+	commits = regexp.MustCompile(`(?i)^(commit|end|rollback|abort)\s*;?$`)
+)
+
 // statements adds what PostgreSQL or Redis has executed.
 func (c *collector) statements(e *sim.Event) {
 	line, _ := statement.ParseLine(e.Text)
 	if len(line.Statements) == 0 {
 		return
 	}
-	t := c.of(e.Number, "")
+	on := connection{e.Node, line.Client, line.Connection}
+	t := c.open[on] // it may have waited for a lock, and then the event belongs to the operation that released it
+	if t == nil || begins.MatchString(line.Statements[0].Text) {
+		t = c.of(e.Number, "")
+	}
+	for _, s := range line.Statements {
+		if begins.MatchString(s.Text) {
+			c.open[on] = t
+		} else if commits.MatchString(s.Text) {
+			delete(c.open, on)
+		}
+	}
 	if t == nil {
 		return
 	}
@@ -239,9 +271,17 @@ func (c *collector) followed(story *scenarios.Story) *Transaction {
 		return nil
 	}
 	all := &Transaction{followed: true}
-	for _, t := range list {
-		all.operations = append(all.operations, t.operations...)
-		all.names, all.steps = append(all.names, t.names...), append(all.steps, t.steps...)
+	slices.SortFunc(list, func(a, b *Transaction) int { return cmp.Compare(a.steps[0].event, b.steps[0].event) })
+	for i, t := range list {
+		all.operations, all.names = append(all.operations, t.operations...), append(all.names, t.names...)
+		for _, p := range t.steps {
+			if client := t.operations[0].Client; len(list) > 1 {
+				if p.part = i + 1; p.from != client && p.to != client {
+					p.text = client + ": " + p.text
+				}
+			}
+			all.steps = append(all.steps, p)
+		}
 	}
 	all.sort()
 	return all
@@ -331,7 +371,7 @@ func withoutRepeats(steps []step) (kept []step) {
 	for _, p := range steps {
 		if p.kind > replyStep {
 			clear(last)
-		} else if i, known := last[[2]string{p.from, p.to}]; known && kept[i].text == p.text && kept[i].lost == p.lost {
+		} else if i, known := last[[2]string{p.from, p.to}]; known && kept[i].repeatedBy(p) {
 			kept[i].repeats++
 			continue
 		} else {
@@ -340,4 +380,8 @@ func withoutRepeats(steps []step) (kept []step) {
 		kept = append(kept, p)
 	}
 	return kept
+}
+
+func (p step) repeatedBy(later step) bool {
+	return p.text == later.text && p.lost == later.lost && p.part == later.part
 }

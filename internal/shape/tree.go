@@ -56,7 +56,7 @@ func (s *sheet) tree(t picture.Tree) {
 			left := max(min(end, s.Columns)-needs, min(g.x(br.blocks[len(br.blocks)-1])+1, s.Columns-needs), 0)
 			s.flowSome(left, top, s.Columns-left, rows, br.nodes)
 		} else if len(br.blocks) > 1 && !slices.ContainsFunc(s.marks, func(m Mark) bool { return m.Y == y && m.X >= end }) {
-			s.note(end, y, s.Columns, number(len(br.blocks))+" dropped", Warn)
+			s.note(end+1, y, s.Columns, number(len(br.blocks))+" dropped", Warn)
 		}
 	}
 	s.centre(height)
