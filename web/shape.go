@@ -170,9 +170,7 @@ func (r *recorder) pictureEvents(e *End, transactions []*shape.Transaction) []ui
 
 // thumbnail is a small picture of a system without text.
 type thumbnail struct {
-	Columns int          `json:"columns"`
-	Rows    int          `json:"rows"`
-	Marks   []shape.Mark `json:"marks"`
+	Marks []shape.Mark `json:"marks"`
 }
 
 // addThumbnails gives each system that publishes shapes a picture: that of its first scenario with a fault, during that fault.
@@ -193,8 +191,8 @@ func (c *Catalog) addThumbnails(list []*scenarios.Scenario) {
 		if len(chosen.Faults) > 0 {
 			at = chosen.Faults[0].At + max(chosen.Faults[0].For/2, 200*time.Millisecond)
 		}
-		if marks, err := shape.Thumbnail(chosen, at); err == nil && marks != nil {
-			system.Thumbnail = &thumbnail{shape.ThumbnailSize.Columns, shape.ThumbnailSize.Rows, marks}
+		if marks, err := shape.Thumbnail(chosen, at); err == nil && len(marks) > 0 {
+			system.Thumbnail = &thumbnail{marks}
 		}
 	}
 }

@@ -66,9 +66,9 @@ function cell(m, x, y, width, height) {
 
 /**
  * paper returns a patch that hides the lines behind a text.
- * @type {(x: number, y: number, width: number) => SVGElement}
+ * @type {(x: number, y: number, width: number, height?: number) => SVGElement}
  */
-const paper = (x, y, width) => svg('rect', { class: 'paper', x: x - 3, y: y - 8, width: width + 6, height: 16, rx: 4 });
+const paper = (x, y, width, height = 16) => svg('rect', { class: 'paper', x: x - 3, y: y - height / 2, width: width + 6, height });
 
 /** @typedef {(m: Mark, w: number, h: number, row: number) => SVGElement[]} Painter gets the size of the mark and of a row. */
 
@@ -124,7 +124,7 @@ function arrow(m, w, h) {
 function text(m, w, h) {
   const place = { x: m.align ? w / 2 : 0, y: h / 2, room: w, bold: m.tone === 'strong' };
   const [element, width] = label(m.text ?? '', m.align ? { ...place, anchor: 'middle' } : place);
-  return m.fill ? [paper(m.align ? (w - width) / 2 : 0, h / 2, width), element] : [element];
+  return m.fill ? [m.align ? paper((w - width) / 2, h / 2, width, h - 1) : paper(0, h / 2, width), element] : [element];
 }
 
 /** The signs of servers, around the origin. */

@@ -3,7 +3,7 @@ import { h, svg, visible } from './dom.js';
 import { COLUMN, KINDS, paint } from './shapes-marks.js';
 
 /** @typedef {import('./shapes-marks.js').Mark} Mark */
-/** @typedef {{columns: number, rows: number, marks: Mark[]}} Sheet */
+/** @typedef {{marks: Mark[]}} Sheet */
 /**
  * @typedef {object} Film
  * @property {number} columns
@@ -160,6 +160,11 @@ export function thumbnail({ thumbnail: sheet }) {
     paint(g, mark, ROW);
     return g;
   });
-  const viewBox = `-4 -4 ${sheet.columns * COLUMN + 8} ${sheet.rows * ROW + 8}`;
-  return svg('svg', { class: 'shape', viewBox, 'aria-hidden': 'true' }, ...marks);
+  const margin = 6;
+  const left = Math.min(...sheet.marks.map(m => m.x)) * COLUMN - margin;
+  const right = Math.max(...sheet.marks.map(m => m.x + m.w)) * COLUMN + margin;
+  const top = Math.min(...sheet.marks.map(m => m.y)) * ROW;
+  const bottom = Math.max(...sheet.marks.map(m => m.y + m.h)) * ROW;
+  const viewBox = `${left} ${top} ${right - left} ${bottom - top}`;
+  return svg('svg', { class: 'shape thumbnail', viewBox, 'aria-hidden': 'true' }, ...marks);
 }

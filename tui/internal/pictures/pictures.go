@@ -93,7 +93,7 @@ func (v *Viewer) Commands(run *play.Session) []screen.Command {
 	next := f.views[(slices.Index(f.views, v.view(f))+1)%len(f.views)]
 	return []screen.Command{{
 		Key: "v", Name: strings.ToLower(next), Help: "show the next picture: " + strings.ToLower(strings.Join(f.views, ", ")),
-		Minor: v.view(f) == shape.Network && f.views[0] == shape.Network, // the last line has no room for a lesser picture
+		Minor: v.view(f) != shape.Network || f.views[0] == shape.Network, // the last line is full, so shapes name the key themselves
 		Do: func() {
 			v.chosen = next
 			v.Prepare()
@@ -118,7 +118,21 @@ func (v *Viewer) Draw(c *draw.Canvas, run *play.Session, named []string) bool {
 	marks := shape.Draw(shown, moment, shape.Size{Columns: c.Width() - margin, Rows: c.Height()})
 	Paint(c.Part(margin, 0, c.Width()-margin, c.Height()), marks, named)
 	v.servers = slices.DeleteFunc(slices.Clone(marks), func(m shape.Mark) bool { return m.Kind != shape.Server })
+	if commands := v.Commands(run); marks != nil && len(commands) > 0 {
+		hint(c, commands[0])
+	}
 	return marks != nil
+}
+
+// hint names a key at the right of one of the last two rows, if there is room.
+func hint(c *draw.Canvas, command screen.Command) {
+	x := c.Width() - draw.Width(command.Key+" "+command.Name)
+	for _, y := range []int{c.Height() - 1, c.Height() - 2} {
+		if strings.TrimSpace(c.Part(x-2, y, c.Width(), 1).String()) == "" {
+			c.Text(c.Text(x, y, command.Key, draw.Key)+1, y, command.Name, draw.Dim)
+			return
+		}
+	}
 }
 
 // margin is the number of free columns at the left.
