@@ -85,7 +85,7 @@ func (b *bridge) stop() {
 	for _, l := range b.links {
 		l.socket.close()
 	}
-	b.bridge, b.links = nil, nil
+	b.bridge, b.links, b.hasGroup = nil, nil, false
 }
 
 func (b *bridge) setClock(p *sim.Proc) {

@@ -15,6 +15,8 @@ import (
 type host interface {
 	// newFolder returns a new data folder with the content of an image. The caller removes it.
 	newFolder(image) (string, error)
+	// restore undoes all changes to a data folder whose server has ended.
+	restore(folder string, content image) error
 	// runAlone runs a program of the installation to its end, with a clock that stands still, and returns its output.
 	// There is no sandbox, so the program must not execute any text of users.
 	runAlone(folder, program string, args ...string) (string, error)

@@ -111,60 +111,6 @@ func removeAbandoned(parent string) {
 	}
 }
 
-func (h *linux) newFolder(content image) (string, error) {
-	folder, err := os.MkdirTemp(h.folder, "")
-	if err != nil {
-		return "", err
-	}
-	if err := h.fill(folder, content); err != nil {
-		remove(folder)
-		return "", fmt.Errorf("cannot write a data folder in %s: %w", h.folder, err)
-	}
-	return folder, nil
-}
-
-// fill avoids package os, which takes twice as many system calls for each of more than a thousand files.
-func (h *linux) fill(folder string, content image) error {
-	dir, err := unix.Open(folder, unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
-	if err != nil {
-		return err
-	}
-	defer closeAll(dir)
-	for _, f := range content {
-		if f.isFolder {
-			err = unix.Mkdirat(dir, f.name, 0o700)
-		} else {
-			err = writeAt(dir, f)
-		}
-		if err == nil && h.user != nil {
-			err = unix.Fchownat(dir, f.name, int(h.user.Uid), int(h.user.Gid), 0)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	if h.user != nil { // last, so that nobody else could put a link there
-		return unix.Fchown(dir, int(h.user.Uid), int(h.user.Gid))
-	}
-	return nil
-}
-
-func writeAt(dir int, f file) error {
-	fd, err := unix.Openat(dir, f.name, unix.O_WRONLY|unix.O_CREAT|unix.O_EXCL|unix.O_CLOEXEC, 0o600)
-	if err != nil {
-		return err
-	}
-	defer closeAll(fd)
-	for rest := f.content; len(rest) > 0; {
-		n, err := unix.Write(fd, rest)
-		if err != nil {
-			return err
-		}
-		rest = rest[n:]
-	}
-	return nil
-}
-
 // child is a program with the library, in a process group of its own.
 type child struct {
 	pid      int

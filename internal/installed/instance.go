@@ -20,26 +20,56 @@ type Instance struct {
 	server    *Server
 	folder    string  // "" before the first boot
 	bridge    *bridge // nil while the node is down
+	hasGroup  bool    // its processes exist
 	preparing bool    // turns take no time, and may compute for longer
 	appended  appendLog
 	beside    []func(*sim.Proc)
 }
 
-// Place adds a node that runs the server on a copy of the prepared data. Closing the world removes the copy.
-func (s *Server) Place(w *sim.World, name string) *Instance { return s.place(w, name, s.image) }
+// Place adds a node that runs the server on a copy of the prepared data. After the world is closed, a later one reuses the copy.
+func (s *Server) Place(w *sim.World, name string) *Instance {
+	return s.place(w, name, s.takeFolder, s.keepFolder)
+}
 
-func (s *Server) place(w *sim.World, name string, content image) *Instance {
+// takeFolder returns a folder with the prepared data.
+func (s *Server) takeFolder() (string, error) {
+	select {
+	case folder := <-s.spare:
+		if s.host.restore(folder, s.image) == nil {
+			return folder, nil
+		}
+		remove(folder)
+	default:
+	}
+	return s.host.newFolder(s.image)
+}
+
+func (s *Server) keepFolder(folder string) {
+	select {
+	case s.spare <- folder:
+	default:
+		remove(folder)
+	}
+}
+
+func (s *Server) place(w *sim.World, name string, take func() (string, error), release func(folder string)) *Instance {
 	in := &Instance{server: s}
 	in.Node = w.Node(name, func(p *sim.Proc) {
 		if in.folder == "" {
-			folder, err := s.host.newFolder(content)
+			folder, err := take()
 			in.must(err)
 			in.folder = folder
 		}
 		in.boot(p)
 	})
 	in.Node.SetLabel("disk", "host") // package faults refuses to break it
-	w.OnClose(func() { remove(in.folder) })
+	w.OnClose(func() {
+		if in.folder == "" || in.hasGroup { // the processes of a hung run may still write
+			remove(in.folder)
+			return
+		}
+		release(in.folder)
+	})
 	return in
 }
 
@@ -51,6 +81,7 @@ func (in *Instance) boot(p *sim.Proc) {
 	group, err := in.server.host.start(in.server, in.folder, p.Rand("server").Uint64())
 	in.must(err)
 	b := &bridge{Instance: in, group: group, random: p.Rand("turn")}
+	in.hasGroup = true
 	defer b.stop()
 	p.OnTerminate(func(p *sim.Proc) {
 		group.signal(in.server.stop)
@@ -87,7 +118,7 @@ func (s *Server) rehearse(content image, f func(p *sim.Proc, in *Instance) error
 			lines = append(lines, e.Text)
 		}
 	}))
-	in := s.place(w, "it", content)
+	in := s.place(w, "it", func() (string, error) { return s.host.newFolder(content) }, remove)
 	in.preparing = true
 	err := errors.New("it has ended early")
 	in.Beside(func(p *sim.Proc) {

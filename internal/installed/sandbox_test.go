@@ -140,18 +140,8 @@ func checkProcesses(t *testing.T, in *Instance) {
 			t.Errorf("process %d outlives its world", pid)
 		}
 	}
-	if len(all) == 0 || exists(in.folder) {
-		t.Errorf("the server had %d processes, and its folder is still there: %v", len(all), exists(in.folder))
-	}
-}
-
-func TestFolderOfACrashedNodeIsRemoved(t *testing.T) {
-	w, db := world(t, 1, redis)
-	w.At(second, "crash", db.Node.Crash)
-	w.Run(2 * second)
-	before := exists(db.folder)
-	if w.Close(); !before || exists(db.folder) {
-		t.Errorf("the folder exists: %v after the crash, %v after the end", before, exists(db.folder))
+	if len(all) == 0 {
+		t.Error("the server had no processes")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 	"sync"
@@ -50,6 +51,7 @@ type Server struct {
 	host    host
 	program string
 	image   image
+	spare   chan string // data folders of worlds that are closed
 	recipe
 }
 
@@ -128,17 +130,20 @@ func Prepare(spec Spec) (*Server, error) {
 	return s, nil
 }
 
+// Unavailable is the error of a machine that lacks a server, or cannot run any.
+type Unavailable struct{ error }
+
 func prepare(spec Spec) (*Server, error) {
 	if spec.Kind != Postgres && spec.Kind != Redis {
 		panic(fmt.Sprintf("installed: unknown kind %q", spec.Kind))
 	}
-	s := &Server{Spec: spec}
+	s := &Server{Spec: spec, spare: make(chan string, runtime.GOMAXPROCS(0))}
 	var err error
 	if s.host, err = thisHost(); err != nil {
-		return nil, fmt.Errorf("cannot run %s: %w", spec.Kind, err)
+		return nil, Unavailable{fmt.Errorf("cannot run %s: %w", spec.Kind, err)}
 	}
 	if s.program, err = find(spec); err != nil {
-		return nil, err
+		return nil, Unavailable{err}
 	}
 	build, err := readBuild(s.program)
 	if err != nil {
