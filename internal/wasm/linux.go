@@ -164,6 +164,7 @@ var linuxCalls = map[string]linuxCall{
 
 // linux is the only function that the changed standard library imports. Its last argument is the address of the result.
 func (g *guest) linux(stack []uint64) errno {
+	g.joinAliases()
 	result, e := g.linuxCall(stack[0], arguments(stack[1:7]))
 	g.put64(stack[7], result)
 	if e >= eWaits {

@@ -167,6 +167,13 @@ func mappings() {
 	shared, private := must(unix.Mmap(fd(f), 0, 8192, both, unix.MAP_SHARED)), must(unix.Mmap(fd(f), 0, 8192, both, unix.MAP_PRIVATE))
 	shared[0], private[1] = 'J', 'a'
 	show("msync", unix.Msync(shared, unix.MS_SYNC), string(large[:5]))
+	alias := must(unix.Mmap(fd(f), 0, 4096, both, unix.MAP_SHARED))
+	shared[2], alias[3] = 'r', 'k'
+	unix.Getpid()
+	alias[2] = 'a'
+	unix.Getpid()
+	show("two mappings", string(shared[:5]), string(alias[:5]))
+	check(unix.Munmap(alias))
 	show("unmap", unix.Munmap(large), unix.Munmap(private), unix.Munmap(shared))
 	show("bad mappings", failure(unix.Mmap(fd(f), 1, 1, both, unix.MAP_SHARED)),
 		failure(unix.Mmap(fd(open("a", 0)), 0, 1, both, unix.MAP_SHARED)))
