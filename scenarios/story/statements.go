@@ -19,6 +19,7 @@ type executed struct {
 	event          uint64
 	client, server string
 	transaction    uint64 // the event of its BEGIN, or its own
+	visible        uint64 // the event from which others can see its writes
 	undone         bool   // it has failed, or its transaction has
 }
 
@@ -67,12 +68,12 @@ func (t *telling) executedUntil(end uint64) (all []*executed) {
 			case endsTransaction.MatchString(s.Text):
 				committed := s.Result == "" && strings.ContainsAny(s.Text[:1], "cCeE")
 				for _, member := range members[c] {
-					member.undone = !committed
+					member.undone, member.visible = !committed, e.Number
 				}
 				delete(begun, c)
 				delete(members, c)
 			default:
-				x := &executed{Statement: s, event: e.Number, client: line.Client, server: e.Node, transaction: e.Number}
+				x := &executed{Statement: s, event: e.Number, client: line.Client, server: e.Node, transaction: e.Number, visible: e.Number}
 				if begun[c] != 0 { // until it commits
 					x.transaction, x.undone, members[c] = begun[c], true, append(members[c], x)
 				}
@@ -161,8 +162,8 @@ func overtaken(about []*executed, from uint64) []*executed {
 			continue
 		}
 		var between []int
-		for j := read + 1; j < i; j++ {
-			if s := about[j]; s.writes() && s.transaction != late.transaction {
+		for j, s := range about[:i] { // a write before the read counts if its commit comes later
+			if (j > read || s.visible > about[read].event) && s.writes() && s.transaction != late.transaction {
 				between = append(between, j)
 			}
 		}
