@@ -26,7 +26,7 @@ import (
 
 func (p program) sweepCommand() *cobra.Command {
 	s := settings{program: p}
-	var seeds string
+	var seeds, cover string
 	config := engine.Config{Journal: p.alone}
 	var workers, stop int
 	var asJSON, strict, save bool
@@ -55,6 +55,9 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 				return err
 			}
 			scenario, o, err := s.load(args[0])
+			if err == nil && cover != "" {
+				err = withCounters(scenario, &o)
+			}
 			if err != nil {
 				return err
 			}
@@ -65,7 +68,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
 			}
-			sum, took, err := p.sweep(c, sweep, config)
+			sum, took, err := p.coveredSweep(c, sweep, config, cover)
 			if err != nil {
 				return err
 			}
@@ -94,6 +97,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 	c.Flags().Var((*count)(&stop), "stop", "`N` stop after this many failures")
 	c.Flags().DurationVar(&config.Within, "within", 0, "`TIME` stop after this real time, such as 60s; without --seeds, run as many as fit")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the results as JSON")
+	c.Flags().StringVar(&cover, "cover", "", "`FILE` write which statements of your programs the seeds reached, for go tool cover")
 	registerStrict(c, &strict)
 	c.Flags().BoolVar(&config.Resume, "resume", false, "continue the same sweep where it was interrupted")
 	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address, and set ORRERY_SHARE_SECRET on all")
@@ -224,6 +228,7 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 	if s.Twice > 0 {
 		fmt.Fprintf(out, "  (%s ran twice to compare hashes)\n", record.Count(s.Twice, "seed"))
 	}
+	writeStatements(out, s.Statements)
 	for _, line := range s.ServedText() {
 		fmt.Fprintf(out, "  %s\n", line)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/spans"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/telemetry"
@@ -208,6 +209,7 @@ type pipeline struct {
 	lasted      time.Duration
 
 	tracer *record.Tracer
+	joiner *spans.Joiner // nil unless programs export spans
 	traces telemetry.Traces
 	sinks  []sink
 	file   *newFile
@@ -267,6 +269,9 @@ func (p *pipeline) trace(ctx context.Context, t *telemetryFlags, r *scenarios.Ru
 		}
 	}
 	p.tracer = telemetry.Watch(r, p.traces.Add)
+	if p.joiner = spans.Watch(r.World, r.Cluster.State()); p.joiner != nil {
+		p.tracer.Done = p.joiner.Add
+	}
 }
 
 // ended is called after the run, before it is closed.
@@ -280,6 +285,9 @@ func (p *pipeline) finish() error {
 	err := p.err
 	if p.tracer != nil {
 		p.tracer.Finish()
+		if p.joiner != nil {
+			err = errors.Join(err, p.joiner.Finish(p.traces.Add))
+		}
 		p.traces.Finish()
 	}
 	for _, s := range p.sinks {

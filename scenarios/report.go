@@ -71,6 +71,7 @@ type Report struct {
 	Assertions map[string]int `json:"assertions,omitempty"`
 
 	results   []Result // of all checks, also of those that do not apply
+	code      string   // see [Seed.Code]
 	doubt     string   // why a run that is ok does not count for a proof
 	status    sim.Status
 	storm     bool // the faults are random

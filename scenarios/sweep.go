@@ -74,6 +74,8 @@ type Seed struct {
 
 	Assertions map[string]int `json:"assertions,omitempty"` // as in the report
 	Breached   []BreachedRule `json:"breached,omitempty"`   // if no check failed
+
+	Code string `json:"code,omitempty"` // with the knob cover: in hexadecimal, a bit for each block of statements that the seed reached
 }
 
 // Nondeterministic is the outcome of a seed that did not repeat exactly.
@@ -106,6 +108,9 @@ type Summary struct {
 	Assertions map[string]int `json:"assertions,omitempty"` // how often all seeds reached each; 0 is never
 	Breached   []BreachedRule `json:"breached,omitempty"`   // in runs in which no check failed
 
+	Statements *Statements `json:"statements,omitempty"` // with the knob cover
+	code       *codeCoverage
+
 	Actions    int    `json:"fault_actions,omitempty"`
 	Idle       int    `json:"idle_actions,omitempty"` // those without any effect
 	OneIdle    string `json:"idle_example,omitempty"` // of the lowest seed that has one
@@ -137,13 +142,14 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	if err != nil {
 		return nil, err
 	}
+	code := newCodeCoverage(probe)
 	probe.Close()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	q := &queue{Sweep: s, next: s.From, cancel: cancel, done: map[uint64]bool{}, sum: &Summary{
 		Scenario: s.Scenario.FullName(), Mutant: s.Options.mutant(s.Scenario), From: s.From, To: s.To,
 		Outcomes: map[string]int{}, Expected: s.Scenario.Expect.String(), Warnings: s.Scenario.Warnings, storm: s.Scenario.isStorm(),
-		dense: s.Scenario.isDense(),
+		dense: s.Scenario.isDense(), code: code,
 	}}
 	for _, r := range s.Done {
 		if r.Seed >= s.From && r.Seed <= s.To && !q.done[r.Seed] {
@@ -327,7 +333,7 @@ func (s Sweep) once(seed uint64, stop func() bool) (Seed, *Report) {
 	if r.Failed {
 		r.Reason, r.Command, r.Kind = report.Reason, report.Command, report.kind()
 	}
-	r.Assertions, r.Breached = report.Assertions, report.harmlessBreaches()
+	r.Assertions, r.Breached, r.Code = report.Assertions, report.harmlessBreaches(), report.code
 	s.weigh(&r, report)
 	if seed%twiceEvery == 0 && report.Hash != "" {
 		r.Twice, r.Whole = true, report.whole()
@@ -349,6 +355,7 @@ func (s Sweep) execute(seed uint64, stop func() bool) (*Report, error) {
 	if stop != nil && stop() {
 		return nil, nil
 	}
+	report.code = reachedCode(r)
 	return report, nil
 }
 
@@ -405,6 +412,8 @@ func (r *Report) whole() string { return fmt.Sprintf("%016x", sim.Digest(r.text(
 
 func (s *Summary) add(r Seed) {
 	s.Done++
+	s.addCode(r.Code)
+	r.Code = ""
 	s.addTested(r)
 	s.addReached(r)
 	s.Events += r.Events

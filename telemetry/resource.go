@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/inventory"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -66,6 +67,7 @@ func describe(r *scenarios.Run, name string) Resource {
 	system := r.Scenario.System
 	res := Resource{Service: system.Name, Instance: name, Version: r.Options.Mutant}
 	n := r.World.Lookup(name)
+	_, hasPrograms := r.Cluster.State().(inventory.Traced)
 	switch {
 	case name == FaultNode:
 		res.Service = FaultNode
@@ -74,6 +76,8 @@ func describe(r *scenarios.Run, name string) Resource {
 		return res
 	case n.Label("service") != "":
 		res.Service = n.Label("service")
+	case hasPrograms && n.Label("app") != "":
+		res.Service = n.Label("app")
 	case n.Client():
 		res.Service = "client"
 	case system.Services != nil: // a helper such as the monitor db-m1 belongs to db

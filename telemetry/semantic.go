@@ -56,6 +56,9 @@ type Span struct {
 
 // Span returns the description of a span for tools.
 func (r *Run) Span(s *record.Span) Span {
+	if s.Kind == record.SpanProgram {
+		return programSpan(s)
+	}
 	verb, object, _ := strings.Cut(s.Name, " ")
 	d := Span{Name: s.Name, Kind: trace.SpanKindInternal, Attributes: []attribute.KeyValue{
 		attribute.String(kindKey, s.Kind.String()), attribute.Int64(EventKey, int64(s.StartEvent)),
@@ -112,6 +115,24 @@ func (r *Run) Span(s *record.Span) Span {
 	if s.Error != "" {
 		add(semconv.ErrorTypeKey.String(s.Error))
 	}
+	return d
+}
+
+// programSpan describes a span with the names that its program has chosen.
+func programSpan(s *record.Span) Span {
+	d := Span{Name: s.Name, Attributes: []attribute.KeyValue{attribute.String(kindKey, s.Kind.String())}}
+	for _, a := range s.Attributes {
+		number, notNumber := strconv.ParseInt(a.Value, 10, 64)
+		switch text, notQuoted := strconv.Unquote(a.Value); {
+		case a.Name == "span.kind" && notNumber == nil:
+			d.Kind = trace.SpanKind(number)
+		case notNumber == nil:
+			d.Attributes = append(d.Attributes, attribute.Int64(a.Name, number))
+		case notQuoted == nil:
+			d.Attributes = append(d.Attributes, attribute.String(a.Name, text))
+		}
+	}
+	d.Kind = trace.ValidateSpanKind(d.Kind)
 	return d
 }
 

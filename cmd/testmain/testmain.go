@@ -4,7 +4,7 @@
 //	func TestMain(m *testing.M) { testmain.Run(m) }
 //
 // Then a failing seed begins with its story, -sim.play opens it in the player, and -sim.shrink reduces its
-// faults.
+// faults. [Sweep] does the same for a scenario file, and needs no TestMain.
 package testmain
 
 import (
@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/signal"
 	"testing"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -80,12 +81,16 @@ func tellCase(c *simtest.Case) (string, error) {
 // playCase opens the run in the player, at the first wrong answer or at the end. go test keeps
 // standard input for itself, so the player opens the terminal.
 func playCase(c *simtest.Case) error {
+	return open(&play.Script{Scenario: scenario(c), Seed: c.Seed}, c.At)
+}
+
+func open(script *play.Script, at time.Duration) error {
 	terminal, err := os.OpenFile("/dev/tty", os.O_RDWR, 0)
 	if err != nil {
 		return fmt.Errorf("-sim.play needs a terminal: %w", err)
 	}
 	defer terminal.Close()
-	m, err := tui.New(tui.Config{Dir: ".", At: c.At.String(), Script: &play.Script{Scenario: scenario(c), Seed: c.Seed}})
+	m, err := tui.New(tui.Config{Dir: ".", At: at.String(), Script: script})
 	if err != nil {
 		return err
 	}

@@ -3,11 +3,15 @@ package testmain_test
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/orrery-sim/orrery/cmd/testmain"
+	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/simtest"
 )
@@ -74,4 +78,36 @@ func TestShrink(t *testing.T) {
 		}
 		again = rest
 	}
+}
+
+// TestHasty fails, because its servers answer without a majority.
+func TestHasty(t *testing.T) {
+	if os.Getenv(child) == "" {
+		t.Skip("TestSweep runs it")
+	}
+	s, err := toy.Systems.Load("registers/isolated-leader")
+	if err != nil {
+		t.Fatal(err)
+	}
+	testmain.Sweep(t, scenarios.Sweep{Scenario: s, Options: scenarios.Options{Mutant: "hasty"}, From: 1, To: 20, Workers: 1})
+}
+
+func TestSweep(t *testing.T) {
+	binary, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := exec.Command(binary, "-test.run=^TestHasty$", "-sim.seeds=5-20", "-sim.shrink")
+	c.Dir, c.Env = t.TempDir(), append(os.Environ(), child+"=1")
+	out, err := c.CombinedOutput()
+	want := regexp.MustCompile(`(?s)seed 5, violated: .* is cut off .*go test -run '\^TestHasty\$' -sim.seed=5\n.*wrote (\S+): reduced`)
+	m := want.FindSubmatch(out)
+	if err == nil || m == nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	saved, err := toy.Systems.Load(filepath.Join(c.Dir, string(m[1])))
+	if err != nil {
+		t.Fatal(err)
+	}
+	testmain.Sweep(t, scenarios.Sweep{Scenario: saved, From: saved.DefaultSeed(), To: saved.DefaultSeed()}) // it expects the failure
 }

@@ -41,6 +41,8 @@ type Service struct {
 	RestartAfter                       time.Duration
 
 	LeftOut []string // settings that do not apply in the simulation
+
+	command string // with its entry point, as the file has it
 }
 
 // The conditions of depends_on, besides service_started.
@@ -85,7 +87,12 @@ func (s *Service) IsRedis() bool {
 }
 
 var observer = regexp.MustCompile(`otel|opentelemetry|jaeger|prometheus|grafana|zipkin|exporter|adminer|pgadmin|pgweb|` +
-	`redisinsight|redis-commander|swagger`)
+	`redisinsight|redis-commander|swagger|kafka-ui|kafdrop|akhq|redpandadata/console`)
 
 // IsObserver reports whether the service only shows what others do, so that the application works without it.
 func (s *Service) IsObserver() bool { return !s.Built && observer.MatchString(s.ImageName()) }
+
+var collector = regexp.MustCompile(`otel|opentelemetry|jaeger|grafana/(tempo|alloy|agent)`)
+
+// IsCollector reports whether the service is an observer that receives spans.
+func (s *Service) IsCollector() bool { return !s.Built && collector.MatchString(s.ImageName()) }

@@ -188,6 +188,7 @@ func (s *Service) readCommand(c *types.ServiceConfig, built *stage) {
 	if c.Command != nil {
 		command = c.Command
 	}
+	s.command = strings.Join(slices.Concat(entrypoint, command), " ")
 	words, err := withoutShell(slices.Concat(entrypoint, command), s.Env)
 	if s.ArgsErr = err; !s.Built || s.IsPostgres() || s.IsRedis() {
 		s.Args = words

@@ -29,7 +29,7 @@ func (r *Reader) compose(n *yaml.Node, fields map[string]*yaml.Node, d *Deployme
 		return
 	}
 	changes, others := r.changes(fields["programs"], project)
-	for _, s := range project.Services {
+	for _, s := range r.withStandIns(n, project.Services, changes, d) {
 		r.service(n, s, changes[s.Name], d)
 	}
 	if len(others.Content) > 0 {
@@ -76,7 +76,7 @@ func (r *Reader) changes(n *yaml.Node, project *compose.Project) (changes map[st
 		switch {
 		case slices.Contains(names, key.Value):
 			changes[key.Value] = value
-		case slices.ContainsFunc(value.Content, func(field *yaml.Node) bool { return field.Value == "program" }):
+		case value.Value != leftOut && replaces(value), namesStandIn(value):
 			others.Content = append(others.Content, key, value)
 		default:
 			r.Fail(key, "programs: the Compose file starts no service %q%s", key.Value, suggest.Hint(key.Value, names))
@@ -88,7 +88,20 @@ func (r *Reader) changes(n *yaml.Node, project *compose.Project) (changes map[st
 // service adds one service. Its entry in the field programs can be nil.
 func (r *Reader) service(at *yaml.Node, s *compose.Service, change *yaml.Node, d *Deployment) {
 	if change == nil && s.IsObserver() || change != nil && change.Value == leftOut {
-		d.note("%s does not run", s.Name)
+		if d.note("%s does not run", s.Name); s.IsCollector() {
+			d.collectors = append(append(d.collectors, s.Name), s.Hosts...)
+		}
+		return
+	}
+	if !faults.IsName(s.Name) || reserved.MatchString(s.Name) || s.Name == FinalClient {
+		r.Fail(at, "%s: the name %s has a meaning of its own in scenarios\nhint: rename the service", s.Place, s.Name)
+		return
+	}
+	chosen := change != nil && (change.Kind == yaml.ScalarNode || namesStandIn(change))
+	if chosen || (s.IsKafka() || s.IsS3()) && (change == nil || !replaces(change)) {
+		if k := r.standIn(at, s.Name, s, change, d); k != nil {
+			d.Kinds = append(d.Kinds, k)
+		}
 		return
 	}
 	fields := map[string]*yaml.Node{}
@@ -103,15 +116,13 @@ func (r *Reader) service(at *yaml.Node, s *compose.Service, change *yaml.Node, d
 		d.note("%s runs without %s", s.Name, strings.Join(s.LeftOut, ", "))
 	}
 	switch named := fields["program"] != nil; {
-	case !faults.IsName(s.Name) || reserved.MatchString(s.Name) || s.Name == FinalClient:
-		r.Fail(at, "%s: the name %s has a meaning of its own in scenarios\nhint: rename the service", s.Place, s.Name)
 	case !named && (s.IsPostgres() || s.IsRedis()):
 		if change != nil {
 			r.Fail(change, "%s is an installed server: change it in a second Compose file, as in compose: [compose.yaml, test.yaml]", s.Name)
 		}
 		r.installed(at, s, d)
 	case !named && !s.Built:
-		fail(fmt.Errorf("the image %s cannot run here, only Go programs, PostgreSQL and Redis", s.Image), "{program: ./stand-in}")
+		fail(fmt.Errorf("the image %s cannot run here, only Go programs, PostgreSQL, Redis, Kafka and S3", s.Image), "{program: ./stand-in}")
 	case s.ArgsErr != nil && fields["args"] == nil:
 		fail(s.ArgsErr, "{program: ./cmd/server, args: []}")
 	case !named && s.Problem != nil:
@@ -184,7 +195,7 @@ func (r *Reader) change(k *Kind, fields map[string]*yaml.Node, at *yaml.Node) {
 }
 
 func (r *Reader) checkNames(at *yaml.Node, d *Deployment) {
-	if len(d.Kinds) == 0 {
+	if !slices.ContainsFunc(d.Kinds, func(k *Kind) bool { return k.Program == nil || k.Program.standIn == nil }) {
 		r.Fail(at, "no service of the Compose file is a Go program\nhint: a service needs the field build, or an entry in programs")
 	}
 	names := d.installedNames()

@@ -20,14 +20,16 @@ import (
 type Deployment struct {
 	Kinds []*Kind
 	Roles []Role
-	Front []string  // the kinds to which clients send their operations; nil means all
+	Front []string  // the kinds to which clients send their operations; nil means all except stand-ins
 	Date  time.Time // on the clocks of the programs when the run begins
 
 	Installed []*Installed
 	Promises  []*Promise
 	Notes     []string // for reports: what runs in place of an image, and what does not run
 
-	sizes []int // numbers of replicas among which a dense storm draws, if there is only one kind
+	sizes      []int    // numbers of replicas among which a dense storm draws, if there is only one kind
+	topics     []string // that the services of a Compose file create in Kafka
+	collectors []string // the names of its services that would receive spans
 }
 
 // Kind is a program with its settings, for some servers or for the clients. Texts can have placeholders.
@@ -51,6 +53,8 @@ type Kind struct {
 
 	RestartOnSuccess, RestartOnFailure bool
 	RestartAfter                       time.Duration
+
+	coverable bool // it is no client, and the system has the knob cover
 }
 
 // Variable is in the environment of a program, and is also a knob.
@@ -124,10 +128,15 @@ func (k *Kind) Knobs() []scenarios.Knob {
 
 // Code returns the built program of a run. After [Kind.Validate] has accepted the values, it cannot fail.
 func (k *Kind) Code(v scenarios.Values, upgraded bool) (*wasm.Program, error) {
+	s, knob := k.Program, versionKnob
 	if upgraded {
-		return k.Upgrade.build(v[k.knob(upgradeKnob)], k.Tags)
+		s, knob = k.Upgrade, upgradeKnob
 	}
-	return k.Program.build(v[k.knob(versionKnob)], k.Tags)
+	if k.counts(s, v) {
+		built, err := s.covered()
+		return built.code, err
+	}
+	return s.build(v[k.knob(knob)], k.Tags)
 }
 
 // Validate builds the versions that the knobs select.
@@ -163,7 +172,9 @@ func (k *Kind) digests() []string {
 // Extend gives a system the servers, knobs, roles and commands of the deployment.
 func (d *Deployment) Extend(s *scenarios.System) {
 	var names []string
+	coverable := d.addCoverKnob(s)
 	for _, k := range d.Kinds {
+		k.coverable = coverable
 		s.Knobs = append(s.Knobs, k.Knobs()...)
 		if k.Name == "" {
 			s.Nodes, s.MinNodes = k.Replicas, k.Replicas
@@ -237,4 +248,6 @@ func (d *Deployment) kind(name string) *Kind {
 }
 
 // IsFront reports whether clients send their operations to the servers of a kind.
-func (d *Deployment) IsFront(k *Kind) bool { return d.Front == nil || slices.Contains(d.Front, k.Name) }
+func (d *Deployment) IsFront(k *Kind) bool {
+	return d.Front == nil && k.Program.standIn == nil || slices.Contains(d.Front, k.Name)
+}

@@ -53,6 +53,9 @@ func (r *Reader) Prepare(d *Deployment) bool {
 	for _, in := range d.Installed {
 		var err error
 		if in.Server, err = installed.Prepare(in.Spec); err != nil {
+			if in.Spec.Kind == installed.Redis && errors.As(err, new(installed.Unavailable)) {
+				err = fmt.Errorf("%w\nhint: or use a stand-in, with programs: {%s: miniredis} in a scenario", err, in.Name)
+			}
 			r.Fail(in.node, "%s: %s: %v", in.place, in.Name, err)
 			return false
 		}

@@ -21,6 +21,8 @@ type Running struct {
 
 	instances map[string]*installed.Instance
 	audits    []*audit
+	coverage  coverage
+	exports   exports
 }
 
 // server is what a run knows of one machine.
@@ -42,6 +44,7 @@ func runningIn(c *scenarios.Cluster) *Running { return c.State().(Holder).runnin
 // The caller must store a [Holder] of the result as the state of the cluster.
 func (d *Deployment) Place(c *scenarios.Cluster, adjust func(server string, o *wasm.Options)) *Running {
 	r := &Running{Deployment: d, cluster: c, servers: map[string]*server{}, hosts: d.installedHosts()}
+	r.coverage = coverage{firstBlock: map[*Source]int{}, running: map[string]func(){}}
 	for _, name := range r.names() {
 		k := d.kindOf(name)
 		if k.Name != "" && k.Name != name {
@@ -71,19 +74,35 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 		o.Printed = r.noticeRoles
 	}
 	adjust(name, &o)
-	code := map[bool]*wasm.Program{false: r.Code(k, false)} // by upgraded
+	boot := map[bool]func(*sim.Proc){false: r.boot(name, k, false, o)} // by upgraded
 	if k.Upgrade != nil {
-		code[true] = r.Code(k, true)
+		boot[true] = r.boot(name, k, true, o)
 	}
 	n := r.cluster.World().Node(name, func(p *sim.Proc) {
 		r.awaitOthers(p, k, s)
-		code[s.upgraded].Boot(o)(p)
+		boot[s.upgraded](p)
 	})
 	// A crash leaves what it leaves on ext4, which most servers have.
 	n.SetDisk(sim.DiskConfig{Capacity: cmp.Or(k.Disk, defaultDisk), Ext4: true})
 	if k.Name != "" {
 		n.SetLabel("app", k.Name)
 	}
+	if k.Program.hasSpans() {
+		n.SetLabel(spansLabel, "otlp")
+	}
+}
+
+// boot returns the function that runs one of the programs of a server.
+func (r *Running) boot(server string, k *Kind, upgraded bool, o wasm.Options) func(*sim.Proc) {
+	source, code := k.Program, r.Code(k, upgraded)
+	if upgraded {
+		source = k.Upgrade
+	}
+	r.cover(server, k, source, &o)
+	if source.hasSpans() {
+		return r.withCollector(server, code, o)
+	}
+	return code.Boot(o)
 }
 
 // Code returns the program of a kind in this run. The first call must come before the run begins, because it loads it.

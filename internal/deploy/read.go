@@ -103,11 +103,9 @@ func (d *Deployment) kindNames() []string {
 func (r *Reader) programs(n *yaml.Node, d *Deployment) {
 	var taken []string
 	r.entries(n, "programs", "{api: {program: ./api}, store: {program: ./store, replicas: 3}}", func(key, value *yaml.Node) {
-		fields := r.Fields(value, "a program", kindFields...)
-		k := r.Kind(r.name(key), fields, key)
-		sizes := r.replicas(fields["replicas"])
-		if k.Replicas = sizes[0]; len(sizes) > 1 {
-			r.Fail(fields["replicas"], "replicas: expected one number, because the file has several kinds")
+		k := r.entry(key, value, d)
+		if k == nil {
+			return
 		}
 		for _, name := range slices.Compact(append(k.servers(), k.Name)) {
 			if slices.Contains(taken, name) || reserved.MatchString(name) {
@@ -118,6 +116,20 @@ func (r *Reader) programs(n *yaml.Node, d *Deployment) {
 		}
 		d.Kinds = append(d.Kinds, k)
 	})
+}
+
+// entry reads one entry of the field programs. It returns nil after some errors.
+func (r *Reader) entry(key, value *yaml.Node, d *Deployment) *Kind {
+	if namesStandIn(value) {
+		return r.standIn(key, r.name(key), nil, value, d)
+	}
+	fields := r.Fields(value, "a program", kindFields...)
+	k := r.Kind(r.name(key), fields, key)
+	sizes := r.replicas(fields["replicas"])
+	if k.Replicas = sizes[0]; len(sizes) > 1 {
+		r.Fail(fields["replicas"], "replicas: expected one number, because the file has several kinds")
+	}
+	return k
 }
 
 // Kind reads the fields of a kind, except replicas.
@@ -190,7 +202,7 @@ func (r *Reader) Build(k *Kind) bool {
 		if s == nil {
 			continue
 		}
-		if s.Version == "" {
+		if s.isOwn() {
 			var hidden string
 			if s.Path, hidden = locate.Program(s.Path, r.File); hidden != "" {
 				text := fmt.Sprintf("the program is %s in the current folder, not %s beside this file", s.Path, hidden)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/gomodule"
 	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/standin"
 	"github.com/orrery-sim/orrery/internal/wasm"
 )
 
@@ -15,6 +16,9 @@ import (
 type Source struct {
 	Path    string
 	Version string // the default of the knob; "" unless Path is an import path
+
+	standIn *standin.StandIn         // or nil; Path is its name
+	covered func() (*covered, error) // builds a folder with counters, at its first call
 
 	node *yaml.Node    // for errors; nil if no scenario file names it
 	code *wasm.Program // of the default version
@@ -35,9 +39,17 @@ func (s *Source) Build(tags []string) (err error) {
 		s.code, err = buildVersion(s.Path, s.Version, tags)
 		return err
 	}
+	if s.standIn != nil {
+		s.code, err = buildOnce(s.standIn.String(), nil, s.standIn.Folder)
+		return err
+	}
+	s.covered = sync.OnceValues(func() (*covered, error) { return buildCovered(s.Path, tags) })
 	s.code, err = BuildFolder(s.Path, tags)
 	return err
 }
+
+// isOwn reports whether the program is a folder or a file of the user.
+func (s *Source) isOwn() bool { return s.Version == "" && s.standIn == nil }
 
 // HasNetwork reports whether the built program can open connections.
 func (s *Source) HasNetwork() bool { return s.code.HasNetwork() }
@@ -49,16 +61,21 @@ func (s *Source) build(version string, tags []string) (*wasm.Program, error) {
 	return buildVersion(s.Path, version, tags)
 }
 
-// versions has a function for each version that this process has asked for. Runs in parallel wait for one build.
-var versions sync.Map
-
 func buildVersion(pkg, version string, tags []string) (*wasm.Program, error) {
-	build, _ := versions.LoadOrStore(pkg+"@"+version+" "+strings.Join(tags, ","), sync.OnceValues(func() (*wasm.Program, error) {
-		folder, err := gomodule.Folder(pkg, version)
+	return buildOnce(pkg+"@"+version, tags, func() (string, error) { return gomodule.Folder(pkg, version) })
+}
+
+// fixed has a function for each version and each stand-in that this process has asked for. Runs in parallel wait for one build.
+var fixed sync.Map
+
+// buildOnce builds a program whose source never changes.
+func buildOnce(name string, tags []string, fetch func() (folder string, err error)) (*wasm.Program, error) {
+	build, _ := fixed.LoadOrStore(name+" "+strings.Join(tags, ","), sync.OnceValues(func() (*wasm.Program, error) {
+		folder, err := fetch()
 		if err != nil {
 			return nil, err
 		}
-		return wasm.Compile(folder, pkg+"@"+version, tags)
+		return wasm.Compile(folder, name, tags)
 	}))
 	return build.(func() (*wasm.Program, error))()
 }

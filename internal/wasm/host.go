@@ -106,6 +106,9 @@ func (g *guest) run(prog *Program) (status uint32) {
 	}
 	defer module.Close(ctx)
 	g.memory, g.countdown = module.Memory(), module.ExportedGlobal(countdownName).(api.MutableGlobal)
+	if loaded := g.options.Loaded; loaded != nil {
+		defer loaded(func() []byte { return g.at(0, uint64(g.memory.Size())) })()
+	}
 	_, err = module.ExportedFunction("_start").Call(ctx)
 	g.releaseMapped()
 	if g.panicked != nil {
@@ -141,6 +144,11 @@ type Options struct {
 	Started func(Process)      // called at each start, or nil
 
 	Printed func(p *sim.Proc, line string) // called after each line of the log, or nil
+
+	// Loaded is called before each start, or nil. The memory can be read until the call of ended, which also follows a crash.
+	Loaded func(memory func() []byte) (ended func())
+	// Listening is called before the program opens a TCP port for other nodes, or nil.
+	Listening func(p *sim.Proc, port string)
 }
 
 // Host is a further name of a node. Several nodes can have the same one.

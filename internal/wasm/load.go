@@ -19,7 +19,8 @@ import (
 
 // Program is a compiled program. Any number of nodes and worlds can run it, also in parallel.
 type Program struct {
-	Digest string // of the file
+	Digest   string // of the file
+	HasSpans bool   // it has the OTLP exporter of OpenTelemetry
 
 	isGo      bool         // it never waits in a read, because its runtime polls
 	asserts   bool         // it has the Antithesis SDK
@@ -51,6 +52,7 @@ func Load(wasm []byte) (*Program, error) {
 // programOf returns the same program for the same digest, so that a process translates it once.
 func programOf(digest string, prepared []byte, isGo bool) *Program {
 	prog := &Program{Digest: digest, isGo: isGo, asserts: bytes.Contains(prepared, []byte(assertionsVariable))}
+	prog.HasSpans = bytes.Contains(prepared, []byte("go.opentelemetry.io/otel/exporters/otlp/otlptrace"))
 	prog.translate = sync.OnceValue(func() error { return prog.toMachineCode(prepared) })
 	known, _ := loaded.LoadOrStore(digest, prog)
 	return known.(*Program)

@@ -243,6 +243,9 @@ func (s *socket) listen(g *guest) errno {
 	}
 	s.bindAnyPort(g, ip{})
 	if !s.listens && s.public(g) {
+		if g.options.Listening != nil {
+			g.options.Listening(g.p, strconv.Itoa(int(s.local.port)))
+		}
 		s.port = g.p.Listen(strconv.Itoa(int(s.local.port)))
 		s.port.Watch(g.p, &g.changed)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/orrery-sim/orrery/cmd/testmain"
 	"github.com/orrery-sim/orrery/internal/effort"
 	"github.com/orrery-sim/orrery/internal/installed"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -141,8 +142,5 @@ func TestFixedStock(t *testing.T) {
 		t.Fatal(err)
 	}
 	fixed := scenarios.Options{Knobs: scenarios.Values{"orders.FIXED": "yes"}}
-	sum, err := scenarios.Sweep{Scenario: s, Options: fixed, From: 1, To: 4}.Run(t.Context())
-	if err != nil || !sum.OK() {
-		t.Fatalf("%v: %+v", err, sum)
-	}
+	testmain.Sweep(t, scenarios.Sweep{Scenario: s, Options: fixed, From: 1, To: 4, Proof: true})
 }

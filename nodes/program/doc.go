@@ -31,6 +31,9 @@
 // With metrics: GET :8080/metrics, a node scrapes each server every second, for orrery alerts and --metrics. The long form is
 // metrics: {request: "GET :8080/metrics", every: 15s}. With several programs, request can map their names to requests.
 //
+// A program with OpenTelemetry's exporter for OTLP has a collector on its node, and its spans join those of --traces.
+// orrery sweep --cover writes which statements of the programs the seeds have reached.
+//
 // A panic that net/http recovers and logs ends the run as violated, unless the file has panics: allow.
 //
 // Without http, users or client, the servers run without clients.
@@ -95,12 +98,14 @@
 // # Services on PostgreSQL and Redis
 //
 // A Compose file replaces the field program. Its services with build run as programs, and the images postgres and redis
-// are the servers that are installed on this machine. docs/08-your-services.md explains it.
+// are the servers that are installed on this machine. Images of Kafka and S3 get stand-ins. docs/08-your-services.md explains it.
 //
 //	compose: compose.yaml                     # or a list: later files override, and other names are files with variables
 //	programs:                                 # changes of its services
 //	  api: {env: {LOG_LEVEL: debug}}          # each variable is a knob, such as api.LOG_LEVEL
 //	  queue: {program: ./stand-in}            # in place of an image
+//	  cache: miniredis                        # or kfake, or gofakes3; also without a Compose file
+//	  events: {stand-in: kfake, env: {TOPICS: "orders:3"}}
 //	  frontend: none
 //	always:                                   # after each transaction, these queries return no rows
 //	  no stock is negative: SELECT * FROM stock WHERE n < 0

@@ -157,6 +157,9 @@ func (r *request) send(p *sim.Proc, client *HTTP, server string, values map[stri
 	if isJSON {
 		out.Header.Set("Content-Type", "application/json")
 	}
+	if parent := deploy.TraceParent(p, server); parent != "" {
+		out.Header.Set("Traceparent", parent)
+	}
 	for _, h := range r.headers {
 		out.Header.Set(h.name, fill(h.value, values, verbatim))
 	}

@@ -21,9 +21,13 @@ const (
 	SpanWork                      // a process computing on a core
 	SpanDisk                      // a disk operation, including the wait for the device
 	SpanFault                     // an active fault, in a trace of its own
+
+	// SpanProgram is a span that a program has exported with OpenTelemetry. It has no events. The values of its attributes are whole
+	// numbers or quoted texts, and the attribute span.kind is the number of its kind in OTLP.
+	SpanProgram
 )
 
-var spanNames = [...]string{"operation", "section", "call", "serve", "message", "queue", "work", "disk", "fault"}
+var spanNames = [...]string{"operation", "section", "call", "serve", "message", "queue", "work", "disk", "fault", "program"}
 
 // String returns the name of the kind.
 func (k SpanKind) String() string { return spanNames[k] }

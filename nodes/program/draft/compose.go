@@ -46,7 +46,7 @@ func forCompose(path string) ([]byte, error) {
 	l.add("compose: "+plainOrQuoted(filepath.ToSlash(path)), "")
 	var others []string
 	for _, s := range project.Services {
-		if (s.Package == "" || s.ArgsErr != nil) && !s.IsPostgres() && !s.IsRedis() && !s.IsObserver() {
+		if (s.Package == "" || s.ArgsErr != nil) && !s.IsPostgres() && !s.IsRedis() && !s.IsObserver() && !s.HasStandIn() {
 			others = append(others, s.Name+": none")
 		}
 	}
