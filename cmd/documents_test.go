@@ -66,6 +66,9 @@ func TestDocuments(t *testing.T) {
 					if printed[line] = sync.OnceValue(func() string { return prints(p, args) }); manySeeds[args[0]] && *onlyDocument == "" && !effort.All() {
 						printed[line] = func() string { return omitted }
 					}
+					if runsShop.MatchString(line) && !canShowShop(t) {
+						printed[line] = func() string { return omitted }
+					}
 				}
 			}
 		}
