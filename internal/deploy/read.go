@@ -17,6 +17,7 @@ import (
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // ProgramFields describe any program, including the client program.
@@ -51,7 +52,7 @@ func (r *Reader) Fail(n *yaml.Node, format string, args ...any) {
 
 // Deployment reads the servers. An error that concerns no field has the place at.
 func (r *Reader) Deployment(fields map[string]*yaml.Node, at *yaml.Node) *Deployment {
-	d := &Deployment{Date: defaultDate}
+	d := &Deployment{Date: sim.Epoch}
 	if n := fields["compose"]; n != nil {
 		r.compose(n, fields, d)
 	} else if n := fields["programs"]; n == nil {
@@ -282,9 +283,6 @@ func (r *Reader) restart(n *yaml.Node, k *Kind) {
 		}
 	}
 }
-
-// defaultDate is recent, because programs count from epochs of their own. In the year 2000, the IDs of nsqd are negative.
-var defaultDate = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 func (r *Reader) date(n *yaml.Node) time.Time {
 	for _, layout := range []string{time.DateOnly, time.RFC3339} {

@@ -116,8 +116,12 @@ settle: 0s
 }
 
 func TestDefaultDateIsRecent(t *testing.T) {
-	p := play(t, "scenario: x\nprogram: ./testdata/store\nargs: [look, /none]\nrun: 100ms\nsettle: 0s\n", scenarios.Options{})
+	const file = "scenario: x\nprogram: ./testdata/store\nargs: [look, /none]\nrun: 100ms\nsettle: 0s\n"
+	p := play(t, file, scenarios.Options{})
 	mustContain(t, p.of("n1"), "plain 2026-01-01")
+	p.repeat(t)
+	saved := play(t, file+"seed: 1\n", scenarios.Options{})
+	mustContain(t, saved.of("n1"), "plain 2000-01-01")
 }
 
 func TestRolesFromLines(t *testing.T) {
