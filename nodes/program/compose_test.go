@@ -57,7 +57,7 @@ func TestShop(t *testing.T) {
 	needsServers(t)
 	const seeds = 40
 	for name, tells := range map[string]string{
-		"stock":   `(?s)SELECT n FROM stock.*SELECT n FROM stock.*UPDATE stock.*UPDATE stock`,
+		"stock":   `(?s)SELECT n FROM stock.*(SELECT n.*UPDATE stock|UPDATE stock.*SELECT n).*UPDATE stock`,
 		"price":   `(?s)SELECT cents.*INSERT INTO prices.*HSET price:`,
 		"invoice": `(?s)SELECT count.*SELECT count.*INSERT INTO invoices.*INSERT INTO invoices`,
 		"order":   `(?s)INSERT INTO charges.*INSERT INTO charges`,
