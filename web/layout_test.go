@@ -161,4 +161,11 @@ func TestAccessible(t *testing.T) {
 	check("a trace")
 	b.follow("#/story?run=queue/peak&format=1", "queue/peak")
 	check("a shape")
+	b.eval(`location.hash = '#/compare?run=echo/calm&format=1'`)
+	b.see("#compare td", "watch")
+	check("a comparison")
+	b.click("#tabs a", "Lessons")
+	b.click("#lesson a", "Retry storm")
+	b.see("[data-service=stock]", "stock")
+	check("a lesson")
 }

@@ -201,18 +201,27 @@ func sums(values []int, group int) (list []int) {
 	return list
 }
 
-// headline returns one sentence of harm and cause. Of a protocol, the broken promise matters more than failed requests.
+// headline returns the harm and its cause. Of a protocol, a broken promise matters more than failed requests. So do
+// lost writes and stale reads, also if no check forbids them.
 func headline(s *scene.Scene, e *End, labelled bool) string {
-	failed := e.Report.Outcome() != sim.OK
+	report, total := e.Report, s.Clients.Total
+	failed, harm, stale := report.Outcome() != sim.OK, report.Harm(), report.Staleness()
 	failure := slices.IndexFunc(e.Story, func(x Sentence) bool { return x.Kind == kindFailure })
-	switch total := s.Clients.Total; {
-	case s.Headline != "" && (labelled || !failed):
+	switch {
+	case labelled && s.Headline != "":
 		return s.Headline
 	case failed && failure >= 0:
 		return e.Story[failure].Text
+	case report.Lost != nil && *report.Lost > 0, stale != nil && stale.Stale > 0:
+		return strings.TrimSpace(harm[0] + " " + s.Headline)
 	case failed || total.Calls == 0:
 		return strings.TrimSpace(e.Story[len(e.Story)-1].Text + " " + s.Headline)
-	default:
-		return fmt.Sprintf("None of %s requests failed. Their p99 is %s.", scene.Thousands(total.Calls), record.Duration(total.P99))
+	case s.Headline != "":
+		return s.Headline
+	case len(harm) > 0 && strings.HasPrefix(harm[0], "Slow"):
+		return fmt.Sprintf("None of %s requests failed. %s", scene.Thousands(total.Calls), harm[0])
+	case len(harm) > 0:
+		return harm[0]
 	}
+	return fmt.Sprintf("None of %s requests failed. Their p99 is %s.", scene.Thousands(total.Calls), record.Duration(total.P99))
 }

@@ -162,11 +162,15 @@ func (r *recorder) stop() {
 
 // samples returns traces for a page without a simulator: of the worst moment, and of moments all over the run.
 func (r *recorder) samples() []*traced {
-	const moments, budget = 24, 400 << 10 // bytes
+	const budget = 400 << 10 // bytes
+	moments := 24
+	if r.Events() > record.Budget {
+		moments = 2 // each can cost a replay
+	}
 	times := []time.Duration{r.scene.Worst}
 	for i := range moments {
 		part := i * 7 % moments // in an order that covers the run early, since the budget can end the list
-		times = append(times, r.scene.To*time.Duration(2*part+1)/(2*moments))
+		times = append(times, r.scene.To*time.Duration(2*part+1)/time.Duration(2*moments))
 	}
 	var list []*traced
 	size := 0

@@ -47,7 +47,7 @@ const story = new Story({ catalog, alone, change: next => open(next, { changed: 
 const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [next, null]; tabs(); } });
 const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });
 const bench = new Bench($('bench'), (next, { typed, at }) => {
-  if (view === 'bench') open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
+  if (view === 'bench' || view === 'story' && typed && loaded?.run === next.run) open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
 });
 const tray = new Tray($('tray'), {
   query: request => player.query(request),

@@ -27,7 +27,7 @@ class Row {
   #before = h('span', { class: 'key before' });
   #stale = h('span', { class: 'key stale' }, 'stale reads');
   #cursor = svg('line', { class: 'cursor', y2: HEIGHT });
-  #veil = svg('rect', { class: 'veil', height: HEIGHT + 1, width: '100%' });
+  #veil = svg('rect', { class: 'veil', height: HEIGHT + 1 });
   plot = svg('svg', { height: HEIGHT, 'aria-hidden': 'true' });
 
   /** @param {Kind} kind */
@@ -80,7 +80,7 @@ class Row {
   /**
    * @param {Shown} shown
    * @param {number} t
-   * @param {{ now: number, seen: number }} x
+   * @param {{ now: number, seen: number, end: number }} x
    */
   at({ chart, before }, t, x) {
     const { lines, compared, write } = this.#kind;
@@ -91,6 +91,7 @@ class Row {
     if (before) this.#before.textContent = `before ${value(before, compared)}`;
     this.#cursor.setAttribute('transform', `translate(${x.now.toFixed(1)} 0)`);
     this.#veil.setAttribute('x', x.seen.toFixed(1));
+    this.#veil.setAttribute('width', (x.end - x.seen + 1).toFixed(1));
   }
 }
 
@@ -142,7 +143,7 @@ export class Charts {
     const { from, to } = this.#shown;
     /** @type {(t: number) => number} */
     const x = t => Math.max(0, Math.min(1, (t - from) / (to - from))) * this.#width;
-    for (const row of this.#rows) row.at(this.#shown, now, { now: x(now), seen: x(seen) });
+    for (const row of this.#rows) row.at(this.#shown, now, { now: x(now), seen: x(seen), end: this.#width });
   }
 
   #draw() {

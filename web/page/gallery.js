@@ -115,7 +115,7 @@ export class Gallery {
 
   /** @param {System} system */
   #head(system) {
-    const picture = h('div', { class: 'thumbnail' }, this.#thumbnail(system) ?? sketch(system));
+    const picture = h('div', { class: 'thumbnail' }, (system.described ? null : this.#thumbnail(system)) ?? sketch(system));
     return h('div', { class: 'system' }, picture, h('div', {}, h('h2', {}, system.name), h('p', {}, system.claim)));
   }
 
