@@ -69,6 +69,8 @@ export class Inspector {
     const { run, t } = this.#desk.pause(), { observed, opened } = run.end.view;
     if (!observed) return;
     const window = windowAt(observed, t), numbers = service.windows[window], clients = service.layer === 0;
+    const worst = numbers.errors ? 'a failed request' : 'the slowest request';
+    const which = this.#desk.alone ? 'a request near this moment' : worst; // such a page carries only a few
     const trace = () => {
       this.#menu.close();
       this.#desk.trace(clients || this.#desk.alone ? '' : service.name);
@@ -91,7 +93,7 @@ export class Inspector {
         ['CPU', clients ? '' : percent(numbers.cpu ?? 0)], ['waiting', numbers.queue && count(numbers.queue)],
       ]),
       numbers.error ? h('p', { class: 'wrong' }, `Most errors: ${numbers.error}`) : null,
-      h('button', { class: 'act', onclick: trace }, numbers.errors ? 'Trace a failed request' : 'Trace the slowest request'),
+      h('button', { class: 'act', onclick: trace }, `Trace ${which}`),
       settings.length > 0 ? h('div', { class: 'settings' }, settings) : null,
       calls.length > 0 ? h('div', { class: 'chips', role: 'group', 'aria-label': 'Calls' }, calls) : null,
       replicas.length > 0 ? h('div', { class: 'chips', role: 'group', 'aria-label': 'Replicas' }, replicas) : null,
