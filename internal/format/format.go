@@ -18,6 +18,7 @@ var (
 	Journal  = Format{"journal", 1}
 	Incident = Format{"incident", 1}
 	Answers  = Format{"list of answers", 1}
+	Grades   = Format{"folder of grades", 1}
 )
 
 // Check returns a [*NewerError] if this Orrery cannot read a file with this number. A file without one has 0.

@@ -37,7 +37,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " internal/shape telemetry/... tui/... internal/scene", "the player gets the systems as an argument, so it must not import them"},
 	{"web", core + " internal/shape web internal/importer internal/scene", "the page gets the systems as an argument, so it must not import them"},
-	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet " +
+	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet  internal/risks internal/museum internal/class internal/lab internal/chart internal/reference nodes/echo telemetry/... tui/... web" +
 		"internal/risks internal/museum internal/class internal/chart internal/reference nodes/echo telemetry/... tui/... web",
 		"the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
@@ -55,6 +55,8 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/traces", "", "it reads the files of other tools, and knows nothing of the simulation"},
 	{"internal/importer", core + " internal/traces internal/compose", "it must not depend on a system or a view"},
 	{"internal/risks internal/museum internal/class internal/chart internal/reference", core, "this machinery must not depend on a system or a view"},
+	{"internal/lab", core + " web", "it gets the system of programs as an argument, and writes pages that replay failures"},
+	{"internal/lab/starter", "", "learners get a copy"},
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
 	{"internal/crash internal/format internal/inventory internal/podspec internal/local internal/firstnode", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},

@@ -12,5 +12,7 @@
 // A message between programs is lost if a fault separates them. Clients always reach the programs, as in
 // Maelstrom. Programs can also send messages to the services lin-kv, seq-kv, lww-kv and lin-tso.
 //
+// The workloads whose names begin with lab- belong to orrery lab. They have no services.
+//
 // Maelstrom's documents define the protocol, the workloads and the services: https://github.com/jepsen-io/maelstrom
 package maelstrom

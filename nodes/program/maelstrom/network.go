@@ -190,7 +190,7 @@ func (n *Node) Print(p *sim.Proc, line string) {
 		p.Fail(Protocol, "%s cannot start: it answered %s", n.name, line)
 	case m.Dest == host:
 		n.start(p, m.Body)
-	case to == nil && services[m.Dest] != nil:
+	case to == nil && n.network.workload.hasService(m.Dest):
 		world.Node(m.Dest, services[m.Dest]) // when it is first needed
 		fallthrough
 	case to != nil && !to.Client():
@@ -206,7 +206,7 @@ func (n *Node) Print(p *sim.Proc, line string) {
 		const hint = "in this run they begin at n1. To begin at n0 as in Maelstrom, name n0 in the file or set the knob first-node to n0"
 		p.Fail(Protocol, "%s sent a message to n0, which is not one of the servers: %s", n.name, hint)
 	default:
-		known := slices.Concat(n.network.Servers(), serviceNames)
+		known := slices.Concat(n.network.Servers(), n.network.workload.services())
 		p.Fail(Protocol, "%s sent a message to %q, which does not exist%s", n.name, m.Dest, suggest.Hint(m.Dest, known))
 	}
 }

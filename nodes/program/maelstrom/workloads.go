@@ -27,6 +27,10 @@ type Workload struct {
 	topology bool
 	checks   []scenarios.Check
 	rpcs     []rpc
+
+	isLab bool
+	// serversFor returns the servers that a client tries while they are unavailable. With nil, it stays with one until that is silent.
+	serversFor func(s *session, op workload.Op) []string
 }
 
 // An rpc is an operation as the protocol has it. The names of fields are "" if there are none.
@@ -106,6 +110,9 @@ var Workloads = []Workload{
 
 // Find returns the workload with a name. The error suggests another name.
 func Find(name string) (*Workload, error) {
+	if i := slices.IndexFunc(labs, func(w Workload) bool { return w.Name == name }); i >= 0 {
+		return &labs[i], nil
+	}
 	var names []string
 	for i := range Workloads {
 		if Workloads[i].Name == name {
@@ -216,6 +223,9 @@ func (w *Workload) Extend(s *scenarios.System) {
 		}
 	}
 	s.Kinds = []workload.Kind{kind}
+	if w.isLab {
+		s.MinNodes = s.Nodes // a solution may rely on the number of its handout
+	}
 	s.Checks = append(slices.Clone(w.checks), scenarios.Check{
 		Name: Protocol, Claim: "programs follow the protocol of Maelstrom", Chance: "message", Liveness: true,
 	})
@@ -230,7 +240,10 @@ func (w *Workload) Extend(s *scenarios.System) {
 			c.World().SetLink(p.Node().Name(), server, near)
 			c.World().SetLink(server, p.Node().Name(), near)
 		}
-		return &session{Network: n, client: p.Node().Name(), at: n.sessions, offsets: map[string]map[string]any{}}
+		return &session{
+			Network: n, client: p.Node().Name(), at: n.sessions,
+			offsets: map[string]map[string]any{}, silent: map[string]time.Duration{},
+		}
 	}
 	s.Measure = measure
 }
@@ -248,6 +261,7 @@ type session struct {
 	client string
 	at     int
 	server string
+	silent map[string]time.Duration // when each server last gave no answer
 
 	offsets map[string]map[string]any // of kafka, by operation and key: what the client has sent last
 }
@@ -274,25 +288,23 @@ func (s *session) Server() string { return s.server }
 // Do implements [workload.Session].
 func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	r := s.workload.rpcs[slices.IndexFunc(s.workload.rpcs, func(r rpc) bool { return r.operation == op.Name })]
-	if s.server = op.Key; !s.workload.servers {
-		s.server = s.Servers()[s.at%len(s.Servers())]
+	servers := []string{s.Servers()[s.at%len(s.Servers())]}
+	if s.workload.servers {
+		servers = []string{op.Key}
+	} else if s.workload.serversFor != nil {
+		servers = s.workload.serversFor(s, op)
 	}
 	if op.Name == "poll" && op.Input.IsNil() {
 		return s.pollAll(p, op, timeout)
 	}
-	s.asked[s.client]++
 	body := r.body(op)
 	s.addKeys(op, body)
-	body["type"], body["msg_id"] = op.Name, s.asked[s.client]
-	defer delete(s.open, request{s.client, s.asked[s.client]})
-	line, err := sim.Call[packet](p, s.server, encode(s.client, s.server, body), timeout)
+	body["type"] = op.Name
+	line, m, err := s.ask(p, servers, body, timeout)
 	if err != nil {
 		s.at++
+		s.silent[s.server] = p.World().Now()
 		return checker.Nil, record.OutcomeOf(err)
-	}
-	m, err := line.parse()
-	if err != nil {
-		panic(fmt.Sprintf("maelstrom: %v", err)) // Print has checked it
 	}
 	if m.Body.text("type") == "error" {
 		code := m.Body.number("code")
@@ -317,6 +329,26 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		return checker.Nil, checker.OutcomeUnknown
 	}
 	return output, checker.OutcomeOK
+}
+
+// ask sends a request to one server after another, until one is not unavailable.
+func (s *session) ask(p *sim.Proc, servers []string, body map[string]any, timeout time.Duration) (line packet, m message, err error) {
+	for _, s.server = range servers {
+		s.asked[s.client]++
+		id := request{s.client, s.asked[s.client]}
+		body["msg_id"] = id.id
+		line, err = sim.Call[packet](p, s.server, encode(s.client, s.server, body), timeout)
+		if delete(s.open, id); err != nil {
+			return line, m, err
+		}
+		if m, err = line.parse(); err != nil {
+			panic(fmt.Sprintf("maelstrom: %v", err)) // Print has checked it
+		}
+		if m.Body.text("type") != "error" || m.Body.number("code") != unavailable {
+			break
+		}
+	}
+	return line, m, nil
 }
 
 // pollAll reads a log to its end.
