@@ -80,6 +80,9 @@ func (s *search) only(of *scenarios.Scenario) *scenarios.Scenario {
 	c.Check = ""
 	if c.System.HasCheck(s.target) {
 		c.Checks = []string{s.target}
+		if s.target != "objectives" {
+			c.Objectives = nil // a file with objectives always has their check
+		}
 	}
 	return &c
 }
