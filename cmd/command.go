@@ -51,7 +51,7 @@ Without a command, it opens the player in the terminal.`,
 	root.SetHelpFunc(p.help)
 	root.AddCommand(p.tuiCommand(), p.lessonCommand(), p.museumCommand(), p.listCommand(), p.explainCommand(), p.runCommand(), p.sweepCommand(), p.proveCommand(),
 		p.compareCommand(), p.alertsCommand(), p.incidentsCommand(), p.traceCommand(), p.crashpointsCommand(), p.oddsCommand(), p.shrinkCommand(), p.newCommand(), p.importCommand(), p.vetCommand(), p.checkCommand(), p.siteCommand(),
-		p.risksCommand(), p.labCommand(), p.examplesCommand(), p.versionCommand())
+		p.risksCommand(), p.courseCommand(), p.labCommand(), p.examplesCommand(), p.versionCommand())
 	root.SetHelpCommand(&cobra.Command{
 		Use:   "help [COMMAND]",
 		Short: "explain a command",

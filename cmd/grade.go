@@ -3,6 +3,8 @@
 package cmd
 
 import (
+	"errors"
+
 	"github.com/spf13/cobra"
 
 	"github.com/orrery-sim/orrery/internal/class"
@@ -12,17 +14,17 @@ import (
 // grade prints how many answers of each student are right, and the questions that most of them got wrong.
 func (p program) grade(c *cobra.Command, lessons []*scenarios.Scenario, path string, asJSON bool) error {
 	find := func(name string) (*scenarios.Scenario, error) { return p.lesson(lessons, name) }
-	list, err := class.ReadAnswers(find, path)
-	if err != nil {
-		return err
+	list, badRows := class.ReadAnswers(find, path)
+	if len(list) == 0 {
+		return badRows
 	}
 	out := c.OutOrStdout()
 	if asJSON {
-		return writeJSON(out, list)
+		return errors.Join(writeJSON(out, list), badRows)
 	}
 	if err := class.WriteGrades(out, list); err != nil {
 		return err
 	}
 	class.WriteMisses(out, list)
-	return nil
+	return badRows
 }

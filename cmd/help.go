@@ -18,10 +18,11 @@ var commandGroups = []struct {
 	title string
 	names []string
 }{
-	{"Look around", []string{"tui", "lesson", "lab", "museum", "list", "explain", "examples", "site"}},
+	{"Look around", []string{"tui", "museum", "list", "explain", "examples", "site"}},
 	{"Run scenarios", []string{"run", "sweep", "crashpoints", "prove", "compare", "risks", "alerts", "incidents"}},
 	{"Find the cause of a failure", []string{"trace", "odds", "shrink"}},
 	{"Bring your own", []string{"new", "import", "vet", "check"}},
+	{"Learn and teach", []string{"course", "lesson", "lab"}},
 	{"Other", []string{"completion", "version"}},
 }
 

@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/internal/suggest"
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -28,7 +30,7 @@ func (p program) lessonCommand() *cobra.Command {
 		Use:   "lesson [NAME]",
 		Short: "learn one thing in three minutes: guess, then see the run",
 		Long: `Play a lesson: it asks a question, runs a scenario, and shows the answer with its numbers. Without a
-name, list the lessons. NAME can also be the path of a scenario file with a lesson.
+name, list the lessons. NAME is a title, a subject such as paxos, or the path of a scenario file with a lesson.
 
 At the end stands a line with the answers. Collect these lines in a file, each with a name before it, to
 grade a class. If the lesson has a file of its own, name the file, too.`,
@@ -43,7 +45,7 @@ grade a class. If the lesson has a file of its own, name the file, too.`,
 			}
 			var s *scenarios.Scenario
 			if len(args) > 0 {
-				if s, err = p.lesson(list, strings.Join(args, " ")); err != nil {
+				if s, err = p.chosenLesson(list, strings.Join(args, " ")); err != nil {
 					return err
 				}
 				list = append(list, s)
@@ -73,13 +75,41 @@ func (p program) listLessons(out io.Writer, list []*scenarios.Scenario) {
 		width = max(width, len(s.Lesson.Title))
 	}
 	for i, s := range list {
-		fmt.Fprintf(out, "%3d  %-*s  %s\n", i+1, width, s.Lesson.Title, s.Lesson.Steps[0].Ask)
+		fmt.Fprintf(out, "%3d  %-*s  %s\n", i+1, width, s.Lesson.Title, course.About(s))
 	}
 	if len(list) == 0 {
 		fmt.Fprintln(out, "No scenario has a lesson.")
 	} else {
 		fmt.Fprintf(out, "\nTo begin: %s lesson %s\n", p.name, strings.ToLower(list[0].Lesson.Title))
 	}
+}
+
+// lessonsAbout returns the lessons whose title, subject or system has some words.
+func lessonsAbout(list []*scenarios.Scenario, words string) (found []*scenarios.Scenario) {
+	for _, s := range list {
+		text := strings.ToLower(s.Lesson.Title + " " + course.About(s) + " " + s.System.Name)
+		if strings.Contains(text, strings.ToLower(words)) {
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// chosenLesson is like [program.lesson], but also finds a lesson by its subject.
+func (p program) chosenLesson(list []*scenarios.Scenario, name string) (*scenarios.Scenario, error) {
+	s, err := p.lesson(list, name)
+	found := lessonsAbout(list, name)
+	switch {
+	case err == nil || len(found) == 0:
+		return s, err
+	case len(found) == 1:
+		return found[0], nil
+	}
+	text := fmt.Sprintf("%d lessons are about %s:", len(found), name)
+	for _, s := range found {
+		text += fmt.Sprintf("\n%s: %s", s.Lesson.Title, course.About(s))
+	}
+	return nil, fmt.Errorf("%s\nhint: orrery lesson %s", text, strings.ToLower(found[0].Lesson.Title))
 }
 
 // lesson returns the scenario whose lesson has a title or a number, or that has a name or a path.
@@ -108,12 +138,13 @@ func (p program) teach(c *cobra.Command, s *scenarios.Scenario) error {
 	file, _ := c.InOrStdin().(*os.File)
 	typed := file != nil && term.IsTerminal(file.Fd())
 	l := s.Lesson
-	result, right := strings.ToLower(l.Title), 0
+	var answers []int
 	fmt.Fprintf(out, "%s\n", strings.ToUpper(l.Title))
 	for i, step := range l.Steps {
 		fmt.Fprintf(out, "\n%s\n\n%d of %d. %s\n\n", paragraphs(step.Story), i+1, len(l.Steps), step.Ask)
-		for j, choice := range step.Choices {
-			fmt.Fprintf(out, "  %d  %s\n", j+1, choice)
+		order := course.Shuffled(&step)
+		for j, choice := range order {
+			fmt.Fprintf(out, "  %d  %s\n", j+1, step.Choices[choice])
 		}
 		choice, err := answer(out, in, typed, len(step.Choices))
 		if err != nil {
@@ -125,10 +156,9 @@ func (p program) teach(c *cobra.Command, s *scenarios.Scenario) error {
 		if err != nil {
 			return err
 		}
-		verdict := fmt.Sprintf("No, the answer is %d.", step.Right+1)
-		if choice == step.Right {
+		verdict := fmt.Sprintf("No, the answer is %d.", slices.Index(order, step.Right)+1)
+		if order[choice] == step.Right {
 			verdict = "Right!"
-			right++
 		}
 		shown := step.Judge(report)
 		fmt.Fprintf(out, "\n%s %s\n", verdict, shown.Answer)
@@ -138,9 +168,12 @@ func (p program) teach(c *cobra.Command, s *scenarios.Scenario) error {
 			}
 		}
 		fmt.Fprintf(out, "\nSee it: %s\n", strings.Replace(report.Command, " run ", " tui ", 1))
-		result += fmt.Sprintf(",%d", choice+1)
+		answers = append(answers, order[choice])
 	}
-	fmt.Fprintf(out, "\nRemember: %s\n\n%d of %d right. For your teacher: %s\n", l.Remember, right, len(l.Steps), result)
+	if about := course.About(s); about != l.Steps[0].Ask {
+		fmt.Fprintf(out, "\nIn a textbook's words: %s\n", about)
+	}
+	fmt.Fprintf(out, "\nRemember: %s\n\n%s\n", l.Remember, course.Score(l, answers))
 	return nil
 }
 

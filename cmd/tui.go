@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/internal/escape"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui"
@@ -54,8 +55,12 @@ You can undo your own changes, and save the run as a scenario file and a Go test
 	c.Flags().StringVar(&player.at, "at", "", "`MOMENT` begin at a time such as 6.2s, or at an event number")
 	player.registerSeed(c)
 	player.registerChanges(c)
-	c.Flags().StringVar(&player.theme, "theme", "", "`NAME` the colours: "+strings.Join(themeNames(), ", ")+" (default: dark or light, like the terminal)")
+	player.registerTheme(c)
 	return c
+}
+
+func (p *playing) registerTheme(c *cobra.Command) {
+	c.Flags().StringVar(&p.theme, "theme", "", "`NAME` the colours: "+strings.Join(themeNames(), ", ")+" (default: dark or light, like the terminal)")
 }
 
 func themeNames() []string {
@@ -78,7 +83,11 @@ func (p *playing) run(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	err = tui.Run(c.Context(), m, os.Stdin, os.Stdout)
+	return runPlayer(c, m)
+}
+
+func runPlayer(c *cobra.Command, m *tui.Model) error {
+	err := tui.Run(c.Context(), m, os.Stdin, os.Stdout)
 	switch {
 	case err == nil:
 		return nil
@@ -93,7 +102,7 @@ func (p *playing) run(c *cobra.Command, args []string) error {
 
 // config returns the configuration of the player. Errors appear before the screen changes.
 func (p *playing) config(c *cobra.Command, args []string) (tui.Config, error) {
-	config := tui.Config{Catalog: p.systems, At: p.at, Dir: ".", Program: p.name}
+	config := tui.Config{Catalog: p.systems, At: p.at, Dir: ".", Program: p.name, Progress: course.ProgressPath()}
 	switch {
 	case p.theme != "":
 		t, err := draw.ThemeNamed(p.theme)

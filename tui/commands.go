@@ -57,7 +57,7 @@ func (m *Model) commands() []screen.Command {
 		{Key: "esc", Name: "start page", Help: "choose another scenario", Do: func() { m.leave(m.close) }, Minor: true},
 	}...)
 	if s := m.run().Script().Scenario; s.Lesson != nil {
-		list = append(list, screen.Command{Name: "lesson", Help: "guess what happens in this scenario, then see it", Do: func() { m.question(s, 0, 0) }})
+		list = append(list, screen.Command{Name: "lesson", Help: "guess what happens in this scenario, then see it", Do: func() { m.question(s, nil) }})
 	}
 	for _, s := range m.tabs() {
 		list = append(list, screen.Command{Name: s.Name(), Help: "show this screen", Do: func() { m.Switch(s.Name()) }})

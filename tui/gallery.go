@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -44,6 +45,10 @@ func (m *Model) gallery() *dialog {
 	if slices.ContainsFunc(all, func(s *scenarios.Scenario) bool { return s.Lesson != nil }) {
 		choose := func() { m.Choose("lessons", m.lessons()) }
 		d.entries = append(d.entries, screen.Command{Name: "lessons", Help: "Guess what happens, then see the run.", Do: choose})
+	}
+	if !course.New(m.config.Catalog).IsEmpty() {
+		open := func() { m.leave(func() { m.Fail(m.OpenCourse("")) }) }
+		d.entries = append(d.entries, screen.Command{Name: "course", Help: "Eight chapters on what guarantees cost.", Do: open})
 	}
 	systems := len(d.entries)
 	for _, system := range m.config.Catalog {

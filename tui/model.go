@@ -12,6 +12,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/play"
@@ -26,6 +27,8 @@ type Config struct {
 	Theme   *draw.Theme  // nil chooses dark or light, like the terminal
 	Dir     string       // where sessions are saved
 	Program string       // how people start this program, for printed commands; "" is orrery
+
+	Progress string // the file that keeps what a learner has done in the course; "" keeps nothing
 }
 
 // Model is the player as a Bubble Tea program. It implements [screen.Player].
@@ -47,7 +50,9 @@ type Model struct {
 
 	given int             // faults that the run had when it was opened
 	next  *screen.Command // how a lesson goes on, or nil
-	done  map[string]bool // titles of the lessons that were taken
+	done  course.Progress
+
+	course *learning // replaces the start page; can be nil
 
 	notice string // the result of the last key
 	failed bool   // the notice is an error
@@ -80,7 +85,7 @@ type done func()
 
 // New returns the player, or an error if the run cannot be opened.
 func New(config Config) (*Model, error) {
-	m := &Model{config: config, theme: config.Theme, width: 80, height: 24, timer: nextFrame, done: map[string]bool{}}
+	m := &Model{config: config, theme: config.Theme, width: 80, height: 24, timer: nextFrame}
 	if m.theme == nil {
 		m.theme = draw.Themes[0]
 	}
@@ -102,10 +107,12 @@ func New(config Config) (*Model, error) {
 
 // Init implements [tea.Model].
 func (m *Model) Init() tea.Cmd {
+	commands := append(m.background, m.tick())
+	m.background = nil
 	if m.config.Theme == nil {
-		return tea.Batch(tea.RequestBackgroundColor, m.tick())
+		commands = append(commands, tea.RequestBackgroundColor)
 	}
-	return m.tick()
+	return tea.Batch(commands...)
 }
 
 // tick requests a frame if something moves.
@@ -153,6 +160,9 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.polling, m.fresh = false, fresh+1
 		m.reread()
 	}
+	if m.isLearning() && m.course.isOld {
+		m.learn(m.course.state)
+	}
 	if m.file != nil && !m.polling {
 		m.polling, m.background = true, append(m.background, m.poller())
 	}
@@ -186,7 +196,7 @@ func (m *Model) dialog() *dialog {
 	switch {
 	case len(m.dialogs) > 0:
 		return m.dialogs[len(m.dialogs)-1]
-	case len(m.runs) == 0:
+	case len(m.runs) == 0 && m.course == nil:
 		return m.startPage()
 	}
 	return nil
@@ -208,6 +218,8 @@ func (m *Model) press(key, text string) {
 		m.quit()
 	case key == "ctrl+z":
 		m.background = append(m.background, tea.Suspend)
+	case m.isLearning():
+		m.pressInCourse(key)
 	case d != nil && d == m.start && key == "esc":
 		d.line.press("ctrl+u", "")
 		d.filter()
@@ -246,12 +258,16 @@ func (m *Model) mouse(msg tea.MouseMsg) {
 		}
 		if d != nil {
 			d.press(key, "")
+		} else if m.isLearning() {
+			m.pressInCourse(key)
 		} else {
 			m.screens[m.shown].Press(key)
 		}
 	case tea.MouseClickMsg:
 		if d != nil {
 			m.follow(d, func() (func(), bool) { return d.click(at.X, at.Y) })
+		} else if m.isLearning() {
+			m.act(m.course.page.Click(at.X, at.Y))
 		} else if at.Y < m.height-1 {
 			m.screens[m.shown].Click(at.X, at.Y-1)
 		}
@@ -297,7 +313,9 @@ func (m *Model) Canvas() *draw.Canvas {
 		}
 		return c
 	}
-	if len(m.runs) == 0 {
+	if len(m.runs) == 0 && m.course != nil {
+		m.course.page.Draw(c)
+	} else if len(m.runs) == 0 {
 		m.drawStart(c)
 	} else {
 		m.status(c)

@@ -13,6 +13,7 @@ type Catalog struct {
 	Systems  []System `json:"systems"`
 	Recorded []Ask    `json:"recorded,omitempty"` // runs whose records are in the files run0.js, run1.js ...
 	Lessons  []Lesson `json:"lessons"`
+	Course   bool     `json:"course,omitempty"` // the site has the systems of the course
 }
 
 // System is a system that a page can run.

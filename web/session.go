@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -14,6 +15,7 @@ type query struct {
 	Open    *Ask              `json:"open"`    // a checked
 	Rewrite *rewrite          `json:"rewrite"` // the text of a scenario
 	Import  map[string][]byte `json:"import"`  // the text of a scenario, from the contents of files
+	Course  *courseQuery      `json:"course"`  // unfinished views, then the whole one
 
 	About *Ask        `json:"about"`
 	Trace *traceQuery `json:"trace"` // a traced
@@ -25,6 +27,7 @@ type query struct {
 // session answers the queries of one worker of a page. It keeps the last run, since questions about it usually follow.
 type session struct {
 	systems scenarios.Catalog
+	course  *course.Course // nil until it is needed
 	last    *recorder
 	lastAsk string // as JSON
 }
@@ -40,6 +43,8 @@ func (s *session) answer(q query, send func(part any)) (any, error) {
 		return q.Rewrite.text(s.systems)
 	case q.Import != nil:
 		return draft(s.systems, q.Import)
+	case q.Course != nil:
+		return s.showCourse(*q.Course, send)
 	case q.About != nil:
 		return s.about(q)
 	}

@@ -19,6 +19,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/internal/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -30,6 +31,11 @@ import (
 // The simulator is this program, built again for the browser. So WriteSite needs Go, and the source of the
 // program: the folder from which it was built, the current module, or a version that Go can download.
 func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error {
+	return WriteSiteWith(ctx, dir, systems, nil)
+}
+
+// WriteSiteWith is like [WriteSite], and also offers the lessons of some scenario files.
+func WriteSiteWith(ctx context.Context, dir string, systems scenarios.Catalog, lessons []*scenarios.Scenario) error {
 	list, err := systems.Scenarios()
 	if err != nil {
 		return err
@@ -38,6 +44,11 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 		return errors.New("there are no scenarios to show")
 	}
 	if err := checkReplaced(dir, len(scenarios.Lessons(list))); err != nil {
+		return err
+	}
+	catalog := describe(record.Version(), withFormer(systems, list))
+	catalog.Course = !course.New(systems).IsEmpty()
+	if err := catalog.addLessons(lessons); err != nil {
 		return err
 	}
 	opening, err := openingRun(systems, list[0])
@@ -51,7 +62,6 @@ func WriteSite(ctx context.Context, dir string, systems scenarios.Catalog) error
 	if err != nil {
 		return err
 	}
-	catalog := describe(record.Version(), withFormer(systems, list))
 	catalog.addThumbnails(list)
 	catalog.Build = fmt.Sprintf("%x", sha256.Sum256(engine))[:8]
 	if catalog.Recorded, err = writeRuns(dir, systems); err != nil {

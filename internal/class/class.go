@@ -34,6 +34,7 @@ type Lessons func(name string) (*scenarios.Scenario, error)
 var formatLine = regexp.MustCompile(`(?m)^# format: (\d+)[\s,;]*$`)
 
 // ReadAnswers reads lines such as "Ada,stale read,3,1". If a student took a lesson twice, the last line counts.
+// The error names each row that cannot be read, and the list has all others.
 func ReadAnswers(lessons Lessons, path string) ([]*Graded, error) {
 	text, err := textfile.Read(path)
 	if err != nil {
@@ -50,13 +51,13 @@ func ReadAnswers(lessons Lessons, path string) ([]*Graded, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(rows) > 1 && isHeader(lessons, rows[0].Cells) {
+	for len(rows) > 1 && isHeader(lessons, rows[0].Cells) {
 		rows = rows[1:]
 	}
 	var list []*Graded
 	var errs []error
 	for _, row := range rows {
-		g, err := readAnswer(lessons, row.Cells)
+		g, err := readAnswer(lessons, withTitle(lessons, withLine(row.Cells)))
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s:%d: %w", path, row.Line, err))
 			continue
@@ -70,14 +71,37 @@ func ReadAnswers(lessons Lessons, path string) ([]*Graded, error) {
 	return list, errors.Join(errs...)
 }
 
-// isHeader reports whether a row names the columns: it has neither a lesson nor an answer.
+// isHeader reports whether a row is a title or names the columns: it has neither a lesson nor an answer.
 func isHeader(lessons Lessons, cells []string) bool {
-	if len(cells) < 3 {
-		return false
+	if cells = withLine(cells); len(cells) < 2 {
+		return !strings.ContainsAny(cells[0], ",;")
 	}
+	isAnswer := func(cell string) bool { return len(cell) == 1 && cell[0] >= '0' && cell[0] <= '9' }
 	_, noLesson := lessons(cells[1])
-	_, noAnswer := strconv.Atoi(cells[2])
-	return noLesson != nil && noAnswer != nil
+	return noLesson != nil && !slices.ContainsFunc(cells[1:], isAnswer)
+}
+
+// withTitle returns a row in which the title of the lesson is one cell. A printed line has no quotes around a title with a comma.
+func withTitle(lessons Lessons, cells []string) []string {
+	for end := len(cells) - 1; end > 2; end-- {
+		title := strings.Join(cells[1:end], ", ")
+		if _, err := lessons(title); err == nil {
+			return slices.Concat(cells[:1], []string{title}, cells[end:])
+		}
+	}
+	return cells
+}
+
+// withLine returns a row in which a cell that holds a whole printed line, such as "stale read,1,3", is divided.
+func withLine(cells []string) []string {
+	if len(cells) != 2 {
+		return cells
+	}
+	divided := cells[:1:1]
+	for part := range strings.SplitSeq(cells[1], ",") {
+		divided = append(divided, strings.TrimSpace(part))
+	}
+	return divided
 }
 
 func readAnswer(lessons Lessons, line []string) (*Graded, error) {

@@ -18,6 +18,7 @@ var (
 	Journal  = Format{"journal", 1}
 	Incident = Format{"incident", 1}
 	Answers  = Format{"list of answers", 1}
+	Progress = Format{"progress of the course", 1}
 	Grades   = Format{"folder of grades", 1}
 )
 

@@ -35,9 +35,9 @@ var layers = []struct{ pkg, may, why string }{
 	{"nodes/systest", core + " sim/simtest internal/effort internal/golden internal/steady", "systest contains tests that all systems share"},
 	{"nodes/*", core + " nodes/* internal/wasm internal/deploy internal/compose internal/gomodule internal/importer", "a system may import other systems, but not the list of all systems, nor the packages that display runs"},
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
-	{"tui/...", core + " internal/shape telemetry/... tui/... internal/scene", "the player gets the systems as an argument, so it must not import them"},
-	{"web", core + " internal/shape web internal/importer internal/scene", "the page gets the systems as an argument, so it must not import them"},
-	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet  internal/risks internal/museum internal/class internal/lab internal/chart internal/reference nodes/echo telemetry/... tui/... web" +
+	{"tui/...", core + " internal/shape telemetry/... tui/... internal/scene internal/course", "the player gets the systems as an argument, so it must not import them"},
+	{"web", core + " internal/shape web internal/importer internal/scene internal/course", "the page gets the systems as an argument, so it must not import them"},
+	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet  internal/risks internal/museum internal/class internal/lab internal/chart internal/reference nodes/echo telemetry/... tui/... web internal/course" +
 		"internal/risks internal/museum internal/class internal/chart internal/reference nodes/echo telemetry/... tui/... web",
 		"the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
@@ -55,6 +55,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/traces", "", "it reads the files of other tools, and knows nothing of the simulation"},
 	{"internal/importer", core + " internal/traces internal/compose", "it must not depend on a system or a view"},
 	{"internal/risks internal/museum internal/class internal/chart internal/reference", core, "this machinery must not depend on a system or a view"},
+	{"internal/course", core + " internal/scene", "both players draw it, and it gets the systems as an argument"},
 	{"internal/lab", core + " web", "it gets the system of programs as an argument, and writes pages that replay failures"},
 	{"internal/lab/starter", "", "learners get a copy"},
 	{"internal/locate internal/examples", "", "they know files and the go command, and nothing of the simulation"},
@@ -115,6 +116,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"internal/installed", "golang.org/x/sys", "it starts servers and gives them turns with system calls of Linux"},
 	{"internal/collector", "golang.org/x/net", "it reads the frames of HTTP/2, in which programs export spans"},
 	{"internal/spans", "go.opentelemetry.io/collector/pdata", "it decodes the spans that programs export"},
+	{"internal/course", "go.yaml.in/yaml/v3", "the chapters are YAML files"},
 	{"internal/chart", "gonum.org/v1/plot", "it draws charts"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
 	{"internal/locate", "go.yaml.in/yaml/v3", "it changes the path of a program in a scenario file"},

@@ -2,6 +2,7 @@
 // @ts-nocheck
 import { Bench } from './bench.js';
 import { Compare } from './compare.js';
+import { Course } from './course.js';
 import { $, data, h } from './dom.js';
 import { onDrop } from './files.js';
 import { Gallery } from './gallery.js';
@@ -45,6 +46,7 @@ const player = new Player({
 const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
 const story = new Story({ catalog, alone, change: next => open(next, { changed: true, ...tray.isOpen && { at: player.now, play: false } }), tell: i => player.tell(i) });
 const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [next, null]; tabs(); } });
+const course = new Course($('course'));
 const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });
 const bench = new Bench($('bench'), (next, { typed, at }) => {
   if (view === 'bench' || view === 'story' && typed && loaded?.run === next.run) open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
@@ -133,6 +135,7 @@ async function follow() {
   if (view !== 'lesson') lesson.leave();
   if (view !== 'story') player.pause();
   if (view === 'gallery') gallery.show(link.more?.get('search') ?? '');
+  else if (view === 'course') course.show(link.more);
   else if (view === 'lesson') lesson.show(link.more);
   else if (view === 'compare') {
     if (!loaded) ask = link.ask;
@@ -159,8 +162,9 @@ function watch(link) {
 /** tabs marks the current view. The others show the same run. */
 function tabs() {
   for (const a of $('tabs').children) {
-    a.href = a.dataset.view === 'gallery' ? '#/gallery' : format({ view: a.dataset.view, ask: a.dataset.view === 'compare' ? sound(ask) : ask });
-    if (a.dataset.view === view) a.setAttribute('aria-current', 'page'); else a.removeAttribute('aria-current');
+    a.href = ['gallery', 'course'].includes(a.dataset.view) ? `#/${a.dataset.view}` : format({ view: a.dataset.view, ask: a.dataset.view === 'compare' ? sound(ask) : ask });
+    a.hidden = a.dataset.view === (catalog.course ? 'lesson' : 'course');
+    if (a.dataset.view === view || a.dataset.view === 'course' && view === 'lesson') a.setAttribute('aria-current', 'page'); else a.removeAttribute('aria-current');
   }
 }
 
