@@ -24,11 +24,11 @@ func answering(input string, args ...string) (out string, err error) {
 
 // TestLesson takes a lesson. The line at its end can be graded.
 func TestLesson(t *testing.T) {
-	out, err := answering("none\n9\n2\n2\n", "lesson", "Stale", "Read")
+	out, err := answering("none\n9\n2\n3\n", "lesson", "Stale", "Read")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Your answer (1-3): 9\n", "Right! 0% of the reads", "No, the answer is 1.", "orrery tui raft/minority-leader --seed 1 --knob reads=local\n"} {
+	for _, want := range []string{"Your answer (1-3): 9\n", "Right! 0% of the reads", "No, the answer is 2.", "orrery tui raft/minority-leader --seed 1 --knob reads=local\n"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}

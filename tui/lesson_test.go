@@ -20,8 +20,9 @@ func TestLesson(t *testing.T) {
 		}
 		p := seat(t, m, size[0], size[1]).keys("lessons", "enter").sees("▸ Election").keys("stale read", "enter")
 		p.sees("Stale read, 1 of 2", "cut off?", "No, never").lacks("seed 1", "✓ ok")
-		p.keys("1").wait().sees("Not quite", "The right answer is: No, never.", "watch")
-		p.keys("enter").sees("raft/minority-leader seed 1").keys("n", "enter").wait()
+		p.keys(p.reads(`Yes, until\D* (\d)`)).wait().sees("Not quite", "The right answer is: No, never.", "watch")
+		p.keys("enter").sees("raft/minority-leader seed 1").keys("n")
+		p.keys(p.reads(`They get answers sooner, and some\D* (\d)`)).wait()
 		p.sees("Right: ", "1 of 2 right.").keys("n").sees("Split brain, 1 of 2").keys("esc", "esc").sees("lessons")
 		p.keys("enter", "stale read").sees("▸ Stale read ✓")
 	}

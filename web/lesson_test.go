@@ -18,6 +18,8 @@ func takeLesson(t *testing.T, b *browser, path string) {
 		t.Errorf("the first answer is %q", got)
 	}
 	b.click(".answer .go", "Next question")
+	b.wait(`location.hash.includes('step=2')`)
+	b.reload() // the first answer is kept
 	b.click(".choices button", "some of them are old")
 	if got := b.text("#lesson .lead"); got != "Stale read, 2 of 2, with reads = local" {
 		t.Errorf("the second question is %q", got)

@@ -32,7 +32,11 @@ var builtSite = sync.OnceValues(func() (dir string, err error) {
 		return "", err
 	}
 	program := filepath.Join(scratch, "orrery")
-	write := exec.Command(program, "site", "public")
+	lesson, err := filepath.Abs("../docs/class/queue.yaml")
+	if err != nil {
+		return "", err
+	}
+	write := exec.Command(program, "site", "public", lesson)
 	write.Dir = scratch // outside the module
 	for _, c := range []*exec.Cmd{exec.Command("go", "build", "-o", program, "../cmd/orrery"), write} {
 		if out, err := c.CombinedOutput(); err != nil {

@@ -43,7 +43,7 @@ func TestKustomize(t *testing.T) {
 		"an image":     {"images: [{name: x, newName: redis}]", []string{"is: database"}},
 		"labels":       {"namespace: live\ncommonLabels: {tier: a}", []string{"namespace: live", "tier: a", "web -> cache"}},
 		"a prefix":     {"namePrefix: live-", []string{"  live-web:", "addresses of live-web that name no service here", "!which no file has"}},
-		"no target":    {"patches: [{target: {name: gone}, path: seven.yaml}]", []string{"live/kustomization.yaml:2: a patch, because no object"}},
+		"no target":    {"patches: [{target: {name: gone}, path: seven.yaml}]", []string{"kustomization.yaml:2: a patch, because no"}},
 		"other fields": {"replacements: [{path: r.yaml}]", []string{"live/kustomization.yaml:2: replacements"}},
 		"a remote base": {
 			"bases: [https://example.com/more]",

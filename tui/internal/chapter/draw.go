@@ -95,11 +95,11 @@ func (p *Page) rowLines(width int) (lines []rowLine) {
 		if r.Text != "" && isMenu(r) {
 			labels = max(labels, draw.Width(r.Actions[0].Label)+3)
 		} else if r.Text != "" {
-			texts = max(texts, draw.Width(r.Text+r.Note)+3)
+			texts = max(texts, draw.Width(r.Text+r.Note)+4)
 		}
 	}
 	for i, r := range rows {
-		l := rowLine{row: i, sign: signs[r.Mark], text: strings.TrimSpace(r.Text + " " + r.Note), textAt: margin}
+		l := rowLine{row: i, sign: signs[r.Mark], text: strings.TrimSpace(r.Text + " " + r.Note), textAt: margin + 1}
 		x := margin
 		if r.Text != "" && !isMenu(r) {
 			x += texts

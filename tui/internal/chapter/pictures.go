@@ -64,7 +64,7 @@ func drawArrow(c *draw.Canvas, y, from, to int, a course.Arrow) (string, draw.In
 // history draws a line for each client, with its operations at their times.
 func history(bars []course.Bar, width int) (lines []line) {
 	const names = 4
-	slot := (width - names) / course.Slots
+	at := func(slot int) int { return names + slot*(width-names)/course.Slots }
 	var clients []string
 	for _, b := range bars {
 		if !slices.Contains(clients, b.Client) {
@@ -76,8 +76,8 @@ func history(bars []course.Bar, width int) (lines []line) {
 			c.Text(0, y, client, draw.Strong)
 			for _, b := range bars {
 				if b.Client == client {
-					label := draw.Pad(b.Label, (b.To-b.From+1)*slot-2)
-					c.Text(names+b.From*slot, y, "["+label+"]", inks[b.Mark])
+					label := draw.Pad(b.Label, at(b.To+1)-at(b.From)-2)
+					c.Text(at(b.From), y, "["+label+"]", inks[b.Mark])
 				}
 			}
 		})
