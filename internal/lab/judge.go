@@ -25,7 +25,7 @@ type Judge struct {
 	Lab       *Lab
 	FirstSeed uint64
 	Program   string            // how people start Orrery, for printed commands
-	Status    func(text string) // is told what runs now
+	Status    func(text string) // gets a text about what runs now
 	Each      func(Result)      // gets each result when it is there
 }
 
