@@ -37,8 +37,8 @@ var layers = []struct{ pkg, may, why string }{
 	{"telemetry/...", core + " telemetry/...", "telemetry is derived from the events of any system, so it must not depend on a particular one, nor on the player"},
 	{"tui/...", core + " internal/shape telemetry/... tui/... internal/scene internal/course", "the player gets the systems as an argument, so it must not import them"},
 	{"web", core + " internal/shape web internal/importer internal/scene internal/course", "the page gets the systems as an argument, so it must not import them"},
-	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet  internal/risks internal/museum internal/class internal/course internal/lab internal/chart internal/reference nodes/echo telemetry/... tui/... web internal/course" +
-		"internal/risks internal/museum internal/class internal/chart internal/reference nodes/echo telemetry/... tui/... web",
+	{"cmd", core + " internal/crashpoints internal/examples internal/serve internal/spans internal/sweep internal/vet internal/course " +
+		"internal/risks internal/museum internal/class internal/lab internal/chart internal/reference nodes/echo telemetry/... tui/... web",
 		"the command line gets the systems as an argument, because other modules use it with their own"},
 	{"cmd/testmain", core + " sim/simtest tui/...", "it connects simtest with the player and the shrinker, because simtest must not import them"},
 	{"cmd/orrery", "cmd nodes", "the command orrery only passes the list of all systems to the command line"},
