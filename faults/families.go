@@ -102,7 +102,9 @@ var Families = []Family{
 		{mayDamageDisks, drawDamage("disk bit-rot", Amount{Count, 1})},
 		{mayDamageDisks, drawDamage("disk sync-lies")},
 	}},
-	{"operator", "commands of operators, such as add-member; only in storms that list this family, or if a dense world allows them", "", []variant{{mayCommand, drawCommand}}},
+	{"operator", "commands of operators, such as add-member; only in storms that list this family, or if a dense world allows them", "", []variant{
+		{mayCommand, drawCommand},
+	}},
 }
 
 // FamilyNames returns the names of all families.
