@@ -17,7 +17,7 @@ func suspectsOf(r *scenarios.Report, check string) []sim.Stalled {
 	if i := slices.IndexFunc(r.Checks, func(c scenarios.Result) bool { return c.Check == check }); i >= 0 {
 		failure = r.Checks[i]
 	}
-	suspects, _ := stalls.Suspects(r.Stalled(), failure.Operations, failedAt(r, check))
+	suspects, _ := stalls.Suspects(r.Stalled(), stalls.WithAddition(r.History().Ops, failure.Operations), failedAt(r, check))
 	return suspects
 }
 
@@ -45,6 +45,12 @@ func (s *search) aimStalls() {
 	}
 	for i := range min(len(suspects), alone) {
 		if s.try(aimAt(suspects[i : i+1])) {
+			return
+		}
+	}
+	// Without the other stalls, the events have moved. A longer stall still covers the one that must overtake it.
+	for _, x := range suspects[:min(len(suspects), alone)] {
+		if x.For *= 4; s.try(aimAt([]sim.Stalled{x})) {
 			return
 		}
 	}

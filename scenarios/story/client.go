@@ -51,7 +51,7 @@ func (t *telling) answers(op *checker.Operation) (first, from *sim.Event) {
 // history tells why an operation returned what it did. The others contradict it.
 func (t *telling) history(ops []checker.Operation) {
 	op := &ops[0]
-	if t.missing(op) {
+	if t.missing(op) || t.withdrawn(ops) {
 		return
 	}
 	defer t.between(ops)
@@ -309,7 +309,7 @@ func (t *telling) early(w *checker.Operation, reply *sim.Event, x string) string
 	const usual = 2 * time.Second // in which the server sends something to all others
 	group, have := map[string]bool{reply.Peer: true}, []string{reply.Peer}
 	t.find(max(t.run.ByTime(sent.At-usual), 1), reply.Message, func(e *sim.Event) bool {
-		if sends(e) && record.Name(e.Body) == record.Name(sent.Body) {
+		if sends(e) && !clients[e.Peer] && record.Name(e.Body) == record.Name(sent.Body) {
 			group[e.Peer] = true
 		}
 		if e.Kind == sim.KindDeliver && e.Number > w.CallEvent && !slices.Contains(have, e.Node) && holds(e) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/stalls"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -93,6 +94,26 @@ func (t *telling) missing(offending *checker.Operation) bool {
 	}
 	t.stopped(since)
 	t.causes(first.CallEvent, got.Peer, keeper)
+	return true
+}
+
+// withdrawn tells of an addition without a confirmation, which one read of a program has and a later one lacks. It reports whether
+// the operations are such reads.
+func (t *telling) withdrawn(ops []checker.Operation) bool {
+	all := t.named(stalls.WithAddition(t.report.History().Ops, ops))
+	if len(all) == len(ops) {
+		return false
+	}
+	lacks, has, add := &all[0], &all[1], &all[2]
+	_, wrong := t.exchange(lacks)
+	_, right := t.exchange(has)
+	if wrong == nil || right == nil {
+		return false
+	}
+	t.say(90, add.CallEvent, nil, "%s begins to add %v to %s.", add.Client, add.Input, add.Key)
+	t.say(95, has.ReturnEvent, nil, "%s reads %s from %s and finds %v.", has.Client, has.Key, right.Peer, add.Input)
+	t.say(100, lacks.ReturnEvent, nil, "%s reads %s from %s, and the set lacks %v.", lacks.Client, lacks.Key, wrong.Peer, add.Input)
+	t.stopped(add.CallEvent)
 	return true
 }
 

@@ -23,7 +23,7 @@ func suspects(tape *record.Run, report *scenarios.Report) (list []sim.Stalled, n
 	if c.Event != 0 && tape.Has(c.Event) {
 		failed = tape.Time(c.Event)
 	}
-	return stalls.Suspects(report.Stalled(), c.Operations, failed)
+	return stalls.Suspects(report.Stalled(), stalls.WithAddition(report.History().Ops, c.Operations), failed)
 }
 
 // guiltyStall returns a random stall that explains the failure, or nil. Most runs have hundreds, so a story names one only
