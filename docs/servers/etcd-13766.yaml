@@ -4,17 +4,17 @@ program: go.etcd.io/etcd/server/v3@v3.5.0
 replicas: 3
 args: [--config-file, /etc/etcd.yml]
 env: {ETCD_UNSUPPORTED_ARCH: wasm}
-files: {/etc/etcd.yml: ./etcd/etcd.yml}
+files: {/etc/etcd.yml: ./etcd/quick.yml}
 roles: {leader: became leader at term}
 client: {program: ./etcd/client, args: ["{all:2379}", set]}
-workload: {kind: set, clients: 1, keys: 1, rate: 60, reads: 0, timeout: 2s}
-knobs: {stalls: 0s}
-faults: ["at 0s: stall line mvcc/kvstore_txn.go 5ms all"] # in the file in which each write begins
+workload: {kind: set, clients: 1, keys: 1, rate: 100, reads: 0, timeout: 500ms}
+knobs: {stalls: 5ms}
 storm:
-  budget: {down: minority, power-loss: all}
+  budget: {down: minority, power-loss: all, recover: 600ms}
   families: [power]
-  faults: 1
-  for: 20ms-100ms
+  faults: 3
+  for: 20ms-50ms
 checks: [linearizable]
-run: 1s
-settle: 1s
+start: 1s
+run: 3s
+settle: 500ms

@@ -19,6 +19,7 @@ func TestServers(t *testing.T) {
 		control scenarios.Values
 	}{
 		{"etcd/calm", nil},
+		{"etcd/upgrade", nil},
 		{"etcd-14370", scenarios.Values{"version": "v3.5.5"}},
 		{"etcd-13766", scenarios.Values{"version": "v3.5.5"}},
 		{"nats-7564", scenarios.Values{"SYNC": "always"}},
