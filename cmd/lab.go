@@ -106,14 +106,14 @@ func (p program) testLab(c *cobra.Command, dir string, seed uint64) error {
 	case err != nil:
 		return err
 	case g.Failure == nil:
-		fmt.Fprint(out, g.Summary(p.name))
+		fmt.Fprint(out, g.Summary())
 		return nil
 	}
 	command := p.name
 	if filepath.Clean(dir) != "." {
 		command = fmt.Sprintf("cd %s && %s", dir, p.name)
 	}
-	fmt.Fprint(out, g.Summary(command))
+	fmt.Fprintf(out, "%sWatch it: %s tui %s\n", g.Summary(), command, lab.ScenarioFile)
 	return ended(c, sim.Violated.ExitCode(), g.Failure.Save(dir))
 }
 

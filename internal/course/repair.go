@@ -89,7 +89,9 @@ func (c *Course) showRepair(ctx context.Context, v *View, ch *chapter, s State, 
 }
 
 // trySeeds marks each seed of the view, and returns the first run that is not ok.
-func (c *Course) trySeeds(ctx context.Context, v *View, text string, knobs scenarios.Values, partial func(*View)) (*scenarios.Report, error) {
+func (c *Course) trySeeds(
+	ctx context.Context, v *View, text string, knobs scenarios.Values, partial func(*View),
+) (*scenarios.Report, error) {
 	s, err := c.parse(text)
 	if err != nil {
 		return nil, err

@@ -55,7 +55,10 @@ func filesFor(system *scenarios.System, files disk, paths []string) ([]byte, err
 	if len(paths) == 0 {
 		return nil, nil
 	}
-	d := &draft{services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{}, subsets: map[string]map[string]string{}, others: map[string]*other{}}
+	d := &draft{
+		services: map[string]*way{}, routes: map[string]*way{}, entries: map[string]string{}, paths: map[string]*way{},
+		subsets: map[string]map[string]string{}, others: map[string]*other{},
+	}
 	d.disk, d.named, d.owners, d.aliases = files, paths, map[string]string{}, map[string]string{}
 	for _, path := range paths {
 		if err := d.readPath(path); err != nil {

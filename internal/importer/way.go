@@ -230,7 +230,8 @@ func (d *draft) resolve() {
 			if w != nil && u.is == "" && w.to[0].unit != u && w.leadsTo(u, map[*unit]bool{}) {
 				d.left = append(d.left, "the call from "+u.name+" to "+name+", which would close a circle")
 			}
-			if w == nil || w.leadsTo(u, map[*unit]bool{}) || slices.ContainsFunc(u.ways, func(other *way) bool { return other.to[0].unit == w.to[0].unit }) {
+			isSame := func(other *way) bool { return other.to[0].unit == w.to[0].unit }
+			if w == nil || w.leadsTo(u, map[*unit]bool{}) || slices.ContainsFunc(u.ways, isSame) {
 				continue
 			}
 			calls, u.ways = append(calls, name), append(u.ways, w)

@@ -130,7 +130,7 @@ func (c *Class) mark(ctx context.Context, s *submission, seed uint64) (m *Mark, 
 	if ctx.Err() != nil {
 		return nil, false, nil
 	}
-	for _, name := range []string{pageFile, scenarioFile, feedbackFile} {
+	for _, name := range []string{pageFile, ScenarioFile, feedbackFile} {
 		if err := os.Remove(filepath.Join(folder, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, false, err
 		}

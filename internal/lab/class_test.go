@@ -134,7 +134,7 @@ func main() {
 	if page := read(t, ada, pageFile); !strings.Contains(page, "add-and-get") || strings.Contains(page, "orrery-lab-") {
 		t.Error("the page lacks the run, or names the teacher's folder")
 	}
-	if small := read(t, ada, scenarioFile); !strings.Contains(small, "\nprogram: .\n") && !strings.Contains(small, "\nprogram: \".\"\n") {
+	if small := read(t, ada, ScenarioFile); !strings.Contains(small, "\nprogram: .\n") && !strings.Contains(small, "\nprogram: \".\"\n") {
 		t.Errorf("the failure does not run in the student's folder:\n%s", small)
 	}
 }

@@ -2,9 +2,11 @@ package lab
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -97,7 +99,8 @@ func (j *Judge) load(t Test, dir string) (*scenarios.Scenario, error) {
 	}
 	s, err := scenarios.Parse(t.Name+".yaml", j.Lab.scenario(t, dir), find)
 	if err != nil {
-		return nil, BuildError{err}
+		_, text, _ := strings.Cut(err.Error(), ": ") // its place in the scenario says nothing to the learner
+		return nil, BuildError{errors.New(text)}
 	}
 	return s, nil
 }

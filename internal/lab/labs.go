@@ -111,7 +111,9 @@ var replicatedLog = &Lab{
 		{
 			Name: "loss", Points: 20, Shows: "Messages get lost, repeated and reordered.",
 			clients: "clients: 3, every: 150ms, timeout: 1s", run: "5s", objective: "failed < 30% during 2s-5s",
-			faults: []string{"at 0s for 5s: loss 15% all <-> all", "at 0s for 5s: duplicate 10% all <-> all", "at 0s for 5s: jitter 30ms all <-> all"},
+			faults: []string{
+				"at 0s for 5s: loss 15% all <-> all", "at 0s for 5s: duplicate 10% all <-> all", "at 0s for 5s: jitter 30ms all <-> all",
+			},
 		},
 		{
 			Name: "behind", Points: 20, Shows: "A node misses writes. When it returns, another one is cut off.",

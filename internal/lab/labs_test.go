@@ -51,7 +51,9 @@ var mistakes = map[string]map[string]string{
 		"reads-unconfirmed": "last-words",
 	},
 	"quorum": {"waits-for-all": "partitions", "skips-write-back": "races", "trusts-clocks": "clocks", "keeps-in-memory": "power"},
-	"log":    {"reads-locally": "partitions", "answers-before-commit": "partitions", "votes-for-old-logs": "behind", "keeps-in-memory": "power"},
+	"log": {
+		"reads-locally": "partitions", "answers-before-commit": "partitions", "votes-for-old-logs": "behind", "keeps-in-memory": "power",
+	},
 	"commit": {
 		"one-server": "alone", "locks-only-writes": "conflicts", "aborts-alone": "loss", "forgets-votes": "crashes",
 		"forgets-decisions": "crashes",
@@ -118,7 +120,8 @@ func TestLabs(t *testing.T) {
 		if err := l.Write(dir); err == nil || !strings.Contains(err.Error(), "is not empty") {
 			t.Errorf("a second Write could replace a solution: %v", err)
 		}
-		if text := l.Handout(); !strings.Contains(text, "| "+l.Tests[1].Name+" | ") || !strings.Contains(strings.ToLower(text), strings.ToLower(l.Title)) {
+		text := strings.ToLower(l.Handout())
+		if !strings.Contains(text, "| "+l.Tests[1].Name+" | ") || !strings.Contains(text, strings.ToLower(l.Title)) {
 			t.Errorf("the handout of %s lacks its title or its tests", l.Name)
 		}
 	}

@@ -36,7 +36,8 @@ func (l *Lab) Handout() string {
 	for _, t := range l.Tests {
 		fmt.Fprintf(&table, "| %s | %d | %s | `%s` |\n", t.Name, t.Points, t.Shows, t.objective)
 	}
-	return string(embedded("handouts/"+l.Name+".md")) + "\n" + strings.Replace(string(embedded("handouts/all.md")), "TESTS\n", table.String(), 1)
+	common := strings.Replace(string(embedded("handouts/all.md")), "TESTS\n", table.String(), 1)
+	return string(embedded("handouts/"+l.Name+".md")) + "\n" + common
 }
 
 // Write writes the handout, the starter code and the tests into a new or empty folder.

@@ -123,7 +123,8 @@ func (s *submission) digest() string {
 func (s *submission) writeTo(dir string, l *Lab) error {
 	all := maps.Clone(s.files)
 	all["go.mod"] = l.goMod()
-	hasRun := slices.ContainsFunc(slices.Collect(maps.Values(all)), func(text []byte) bool { return strings.Contains(string(text), "func Run(") })
+	declaresRun := func(text []byte) bool { return strings.Contains(string(text), "func Run(") }
+	hasRun := slices.ContainsFunc(slices.Collect(maps.Values(all)), declaresRun)
 	if all["node.go"] == nil && !hasRun && strings.Contains(string(all["main.go"]), "Run(") {
 		all["node.go"] = embedded("starter/node.go")
 	}

@@ -21,7 +21,7 @@ import (
 // The files that a student gets back.
 const (
 	pageFile     = "failure.html"
-	scenarioFile = "failure.yaml"
+	ScenarioFile = "failure.yaml"
 	feedbackFile = "feedback.txt"
 )
 
@@ -43,7 +43,7 @@ func (t Task) Do(ctx context.Context, systems scenarios.Catalog) (*Mark, error) 
 	j.Each = func(r Result) { feedback.WriteString(r.Line()) }
 	g, err := j.Grade(ctx, t.Source)
 	if broken := (BuildError{}); errors.As(err, &broken) {
-		return &Mark{Problem: "it does not build: " + strings.ReplaceAll(broken.Error(), t.Source, ".")}, nil
+		return &Mark{Problem: strings.ReplaceAll(broken.Error(), t.Source, "the solution")}, nil
 	} else if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,10 @@ func (t Task) Do(ctx context.Context, systems scenarios.Catalog) (*Mark, error) 
 			return nil, err
 		}
 	}
-	feedback.WriteString(g.Summary("orrery"))
+	if feedback.WriteString(g.Summary()); g.Failure != nil {
+		const ways = "Watch it: open %s, or copy %s into the folder of your solution and run orrery tui %[2]s\n"
+		fmt.Fprintf(&feedback, ways, pageFile, ScenarioFile)
+	}
 	return m, replaceFile(filepath.Join(t.Results, feedbackFile), feedback.Bytes())
 }
 
@@ -66,8 +69,8 @@ func (r Result) Line() string {
 	return fmt.Sprintf("  failed  %-16s %2d of %d  seed %d: %s\n", r.Test, r.Points, r.Of, r.Seed, r.Reason)
 }
 
-// Summary returns the points, and the story of the failure with the command that plays it in the folder of the solution.
-func (g *Grade) Summary(program string) string {
+// Summary returns the points, and the story of the failure.
+func (g *Grade) Summary() string {
 	points, of := 0, 0
 	for _, r := range g.Results {
 		points, of = points+r.Points, of+r.Of
@@ -75,10 +78,9 @@ func (g *Grade) Summary(program string) string {
 	text := fmt.Sprintf("\n%d of %d points\n", points, of)
 	if f := g.Failure; f != nil {
 		text += fmt.Sprintf("\nThe smallest failure: %s\n\n", f.Report.Reason)
-		if f.Report.Story != nil {
+		if f.Report.Story != nil && len(f.Report.Story.Sentences) > 0 {
 			text += f.Report.Story.String() + "\n"
 		}
-		text += fmt.Sprintf("Watch it: %s tui %s\n", program, scenarioFile)
 	}
 	return text
 }
@@ -94,11 +96,11 @@ func (f *Failure) Save(dir string) error {
 			s.Described[i].Value = &here
 		}
 	}
-	return replaceFile(filepath.Join(dir, scenarioFile), s.YAML())
+	return replaceFile(filepath.Join(dir, ScenarioFile), s.YAML())
 }
 
 func (f *Failure) writePage(path string) error {
-	f.Scenario.File = scenarioFile
+	f.Scenario.File = ScenarioFile
 	run, err := web.Recorded(f.Scenario, scenarios.Options{Seed: f.Scenario.DefaultSeed()})
 	if err != nil {
 		return err

@@ -177,7 +177,8 @@ func (t toolchain) minor() int {
 
 func (t toolchain) check() error {
 	if t.minor() < oldestGo {
-		return fmt.Errorf("%s is too old to build programs for the simulation\nhint: install Go 1.%d or later, or change the line toolchain in go.mod", t.GOVERSION, oldestGo)
+		return fmt.Errorf("%s is too old to build programs for the simulation\n"+
+			"hint: install Go 1.%d or later, or change the line toolchain in go.mod", t.GOVERSION, oldestGo)
 	}
 	return nil
 }
@@ -207,7 +208,8 @@ func (t toolchain) source(file string) string {
 }
 
 func (t toolchain) unknown(file string) error {
-	return fmt.Errorf("cannot adapt the standard library of %s to the simulation: its file %s has changed\nhint: use a newer version of Orrery, or select a tested Go with GOTOOLCHAIN=go1.%d.0", t.GOVERSION, file, oldestGo)
+	return fmt.Errorf("cannot adapt the standard library of %s to the simulation: its file %s has changed\n"+
+		"hint: use a newer version of Orrery, or select a tested Go with GOTOOLCHAIN=go1.%d.0", t.GOVERSION, file, oldestGo)
 }
 
 // write replaces a file at once, because another build may read it.

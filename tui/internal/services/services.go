@@ -106,12 +106,12 @@ func (s *Screen) down(l *level) { s.levels = append(s.levels, l) }
 func (s *Screen) Commands() []screen.Command {
 	l := s.level()
 	var list []screen.Command
-	switch {
-	case l.depth == spans:
+	switch l.depth {
+	case spans:
 		list = append(list, screen.Command{Key: "enter", Name: "events", Help: "show the events at the start of this span", Do: s.enter})
 		scroll := func() { l.logs++ }
 		list = append(list, screen.Command{Key: "J", Name: "scroll", Help: "scroll the logs; K scrolls back", Do: scroll, Minor: true})
-	case l.depth == requests:
+	case requests:
 		list = append(list, screen.Command{Key: "enter", Name: "trace", Help: "show the trace of this request, with its logs", Do: s.enter})
 	default:
 		list = append(list, screen.Command{Key: "enter", Name: "open", Help: "go down: to replicas, to requests, to a trace", Do: s.enter})
