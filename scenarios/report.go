@@ -81,6 +81,7 @@ type Report struct {
 	forgot    bool   // the history lacks operations, see [Options.Forget]
 	eventHash uint64 // of the events alone, see sim.World.Hash
 	breaches  []Breach
+	remarks   remarks
 	stalled   []sim.Stalled
 	loadEnd   time.Duration
 }
@@ -251,6 +252,7 @@ func (r *Run) count(rep *Report) {
 	}
 	restore()
 	rep.Timeline, rep.breaches, rep.stalled = r.timeline(), r.Cluster.breaches, r.World.Stalled()
+	rep.remarks = r.Cluster.remarks
 	for _, m := range rep.Timeline {
 		if m.Who == "fault" && !strings.HasPrefix(m.Text, "skipped ") {
 			rep.history.Nemesis = append(rep.history.Nemesis, checker.NemesisEvent{At: int64(m.At), Text: m.Text})

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Story tells why a run failed, in a few sentences. Package story makes it.
+// Story tells why a run failed, or what a passing run shows, in a few sentences. Package story makes it.
 type Story struct {
 	Sentences []Sentence `json:"sentences"` // in the order of their times; at most six
 	Rule      string     `json:"rule"`      // the claim that broke, as the check says it

@@ -143,6 +143,7 @@ type Cluster struct {
 	around   *Cluster // the system that this one is a part of, or nil
 	name     string   // of the part
 	breaches []Breach
+	remarks  remarks
 }
 
 // NewCluster returns a cluster for a world of your own, outside of any scenario:

@@ -106,7 +106,8 @@ func (r *recorder) story(report *scenarios.Report) (list []Sentence) {
 		milestones[m.Event] = m.Who != "fault"
 	}
 	told := r.told(report)
-	if s := r.usual(report.History().Ops, r.calm(told, milestones)); s != nil {
+	const most = 6 // sentences
+	if s := r.usual(report.History().Ops, r.calm(told, milestones)); s != nil && len(told) < most {
 		told = append(told, *s)
 		slices.SortStableFunc(told, func(a, b scenarios.Sentence) int { return cmp.Compare(a.Event, b.Event) })
 	}
@@ -125,25 +126,18 @@ func (r *recorder) story(report *scenarios.Report) (list []Sentence) {
 	return list
 }
 
-// told returns the story of the run, or its timeline, with every fault that people have added.
+// told returns the story of the run, or the outline of its timeline, with every fault that people have added.
 func (r *recorder) told(report *scenarios.Report) []scenarios.Sentence {
-	const most = 30
 	timeline := story.Timeline(r.Run, report)
-	if report.Story == nil || len(report.Story.Sentences) < 2 { // a single sentence tells less than the timeline
-		return timeline[:min(len(timeline), most)]
+	list := story.Outline(timeline)
+	if report.Story != nil && len(report.Story.Sentences) > 0 {
+		list = slices.Clone(report.Story.Sentences)
 	}
-	list := slices.Clone(report.Story.Sentences)
 	for _, entry := range r.run.Faults.Log() {
 		added := slices.ContainsFunc(r.run.Options.Faults, func(f faults.Fault) bool { return f.String() == entry.Fault })
 		i := slices.IndexFunc(timeline, func(s scenarios.Sentence) bool { return s.Event == entry.Event })
 		known := slices.ContainsFunc(list, func(s scenarios.Sentence) bool { return s.Event == entry.Event })
 		if added && !entry.Undo && i >= 0 && !known {
-			list = append(list, timeline[i])
-		}
-	}
-	if report.Lost != nil && *report.Lost > 0 { // a write that is missing can still come back, until a server drops it
-		i := slices.IndexFunc(timeline, func(s scenarios.Sentence) bool { return strings.Contains(s.Text, "acknowledged write") })
-		if i >= 0 && !slices.ContainsFunc(list, func(s scenarios.Sentence) bool { return s.Event == timeline[i].Event }) {
 			list = append(list, timeline[i])
 		}
 	}

@@ -31,8 +31,18 @@ func (w *watch) renews(p *sim.Proc, s *server, renewed Certificate) {
 
 // opens is called when a circuit breaker has counted the result of a call.
 func (w *watch) opens(p *sim.Proc, c *caller, was, is policy.State, err error) {
+	if was == policy.Closed && is == policy.Open {
+		c.cluster.Remark(scenarios.Subject{}, scenarios.Now(p, "opens its circuit breaker for "+c.name))
+	}
 	if was != is && is == policy.Open && err == ErrLimited {
 		c.cluster.Breach(p, "%s opens its circuit breaker for %s because of a rejected request, although a rate limit is no failure of %s", p.Node().Name(), c.name, c.name)
+	}
+}
+
+// fallsBack is called when a step has failed, and another one replaces it.
+func (t *task) fallsBack(p *sim.Proc, failed, instead *branch) {
+	if failed.target != "" && instead.target != "" {
+		t.run.cluster.Remark(scenarios.Subject{}, scenarios.Now(p, "falls back to "+instead.target+", because "+failed.target+" fails"))
 	}
 }
 

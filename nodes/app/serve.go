@@ -270,6 +270,7 @@ func (t *task) repeat(p *sim.Proc, do, orElse *branch) error {
 		err := t.act(p, do)
 		if err != nil && orElse != nil {
 			t.stats.Fallbacks++
+			t.fallsBack(p, do, orElse)
 			err = t.branch(p, orElse)
 		}
 		if err != nil {

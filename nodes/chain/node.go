@@ -210,9 +210,10 @@ func (n *node) extend(p *sim.Proc, b Block) {
 		}
 	}
 	n.waiting = slices.DeleteFunc(n.waiting, func(m Payment) bool { _, spent := n.spent[m.Coin]; return spent })
-	n.counts.Reorganised = max(n.counts.Reorganised, len(removed))
 	if n.journal != nil && n.name != n.attacker { // without a journal, it restarts, and has dropped them before
 		n.watchRemoved(p, removed)
+		n.watchFork(p, removed)
 	}
+	n.counts.Reorganised = max(n.counts.Reorganised, len(removed))
 	n.changed.Broadcast()
 }

@@ -36,6 +36,25 @@ func (n *node) watchRemoved(p *sim.Proc, removed []Block) {
 	}
 }
 
+// watchFork makes the longest branch that a node drops the point of the run. The blocks are in descending order.
+func (n *node) watchFork(p *sim.Proc, removed []Block) {
+	if len(removed) <= max(n.counts.Reorganised, 1) {
+		return
+	}
+	var about scenarios.Subject
+	text := fmt.Sprintf("changes to a longer chain and drops these %d blocks", len(removed))
+	for _, b := range slices.Backward(removed) {
+		if len(b.Payments) > 0 {
+			about = scenarios.Subject{Value: b.Payments[0].Coin}
+			text += ", with the payment of coin " + about.Value
+			break
+		}
+	}
+	first := n.found[removed[len(removed)-1].ID]
+	first.Text += fmt.Sprintf(", the first of a branch of %d", len(removed))
+	n.around.Point(about, first, scenarios.Now(p, text))
+}
+
 // chooses is called when a node has seen a block, and may have changed to its chain.
 func (n *node) chooses(p *sim.Proc, b Block) {
 	if b.Height > n.head.Height {

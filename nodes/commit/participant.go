@@ -58,6 +58,7 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 		}
 		s.journal = kit.OpenJournal(p, "transactions", func(e entry) { s.replay(p, e) })
 		c.servers[name] = s
+		s.restarts(p)
 		p.Show(func() []sim.Field { return kit.Fields("locks", len(s.locks), "in-doubt", s.inDoubt()) })
 		p.Go("recovery", s.recover)
 		p.Serve(func(p *sim.Proc, request sim.Message) (any, error) {
@@ -199,6 +200,7 @@ func (s *server) phase(p *sim.Proc, id ID) Phase {
 	case t == nil && id.Coordinator == s.name && !presumed:
 		return Prepared
 	}
+	s.presumes(p, id)
 	s.end(p, id, Aborted) // it has not voted yes
 	return Aborted
 }

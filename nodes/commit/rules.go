@@ -1,6 +1,11 @@
 package commit
 
-import "github.com/orrery-sim/orrery/sim"
+import (
+	"maps"
+	"slices"
+
+	"github.com/orrery-sim/orrery/sim"
+)
 
 // ends is called when a server learns or decides how a transaction ends. With two phases, a participant that has voted yes may not
 // be the first to abort.
@@ -12,4 +17,28 @@ func (s *server) ends(p *sim.Proc, id ID, phase Phase) {
 		s.Breach(p, "%s aborts a transaction that it has voted for, although its coordinator %s has not decided to abort it", s.name, id.Coordinator)
 	}
 	s.aborted[id] = true
+}
+
+// restarts is called when a server has read its journal. It must know its votes, and hold the locks of these transactions.
+func (s *server) restarts(p *sim.Proc) {
+	forgotten := map[string]string{} // by key
+	for _, t := range s.parts {      // order-free: the keys are sorted below
+		for _, w := range t.writes {
+			if t.phase == Executing {
+				forgotten[w.Key] = "has forgotten its vote for a transaction that writes " + w.Key
+			} else if len(s.locks) == 0 && s.ForgetsLocks {
+				forgotten[w.Key] = "does not lock " + w.Key + " again, although it has voted for a transaction that writes it"
+			}
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(forgotten)) {
+		s.Breach(p, "%s restarts and %s", s.name, forgotten[key])
+	}
+}
+
+// presumes is called when a server is about to answer that a transaction is aborted, because it knows no decision.
+func (s *server) presumes(p *sim.Proc, id ID) {
+	if s.running[id] {
+		s.Breach(p, "%s answers that its transaction is aborted, although it still collects the votes", s.name)
+	}
 }

@@ -28,3 +28,10 @@ func (c *cluster) accepts(p *sim.Proc, m Write, lease Lease) {
 		c.Breach(p, "the store accepts a write with token %d, but %s already has token %d", m.Token, lease.Holder, lease.Token)
 	}
 }
+
+// grants is called before the store replaces the lease.
+func (c *cluster) grants(p *sim.Proc, next, old Lease) {
+	if next.Version != old.Version+1 && next.Holder != old.Holder {
+		c.Breach(p, "the store gives the lease to %s, although %s has taken it since %s looked", next.Holder, old.Holder, next.Holder)
+	}
+}

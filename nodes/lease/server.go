@@ -134,6 +134,9 @@ func (s *server) count(p *sim.Proc, t *term, series string) (Answer, error) {
 	if err != nil && !s.KeepsTerm {
 		t.until = 0 // the write can still arrive, until another term begins
 	}
+	if err != nil && t.until != 0 {
+		s.Breach(p, "%s gets no answer to its write of %s, and goes on leading, although the write can still arrive", p.Node().Name(), series)
+	}
 	if !written {
 		return Answer{}, err
 	}

@@ -67,6 +67,7 @@ func (s *store) serve(p *sim.Proc, request any) (any, error) {
 		return s.lease, nil
 	case Take:
 		if m.Version == s.lease.Version+1 || s.TakesBlindly {
+			s.grants(p, m.Lease, s.lease)
 			s.change(change{Lease: m.Lease})
 		}
 		return s.lease, nil

@@ -63,6 +63,7 @@ func (s *server) accept(p *sim.Proc, m Accept) Accepted {
 	if ballot := s.accepts(p, m.Vote); !s.VoteIsNoPromise {
 		s.learnBallot(p, ballot)
 	}
+	s.voted(p, m.Vote)
 	if m.Index > s.Durable {
 		s.votes[m.Index] = m.Vote
 		s.journal.Append(m.Vote)
@@ -81,6 +82,7 @@ func (s *server) follow(p *sim.Proc, ballot, chosen uint64) {
 	s.heard, s.behind = p.Elapsed(), max(s.behind, chosen)
 	isKnown := func(v Vote) bool { return v.Index != 0 && v.Index <= chosen && (v.Ballot == ballot || s.LearnsOldVote) }
 	for v := s.votes[s.Length+1]; isKnown(v); v = s.votes[s.Length+1] {
+		s.learns(p, v, ballot)
 		s.decide(p, v.Entry)
 	}
 	if s.behind > s.Length {

@@ -15,6 +15,21 @@ func (s *server) accepts(p *sim.Proc, v Vote) uint64 {
 	return v.Ballot
 }
 
+// voted is called when an acceptor has accepted a value. That is also a promise.
+func (s *server) voted(p *sim.Proc, v Vote) {
+	if s.Epoch < v.Ballot {
+		s.Breach(p, "%s accepts entry %d of ballot %d, but its promise stays at ballot %d", s.name, v.Index, v.Ballot, s.Epoch)
+	}
+}
+
+// learns is called when a server takes its own vote for the value that the leader of a ballot calls chosen.
+func (s *server) learns(p *sim.Proc, v Vote, ballot uint64) {
+	if v.Ballot != ballot {
+		s.Breach(p, "%s hears in ballot %d that slot %d is chosen, and takes its own vote of ballot %d for the value",
+			s.name, ballot, v.Index, v.Ballot)
+	}
+}
+
 // leads is called when a server begins to lead, with the votes of phase 1 and its own first proposals. It must propose again
 // what others have voted for, and leave no slot between out.
 func (s *server) leads(p *sim.Proc, last uint64, accepted map[uint64]Vote, proposals map[uint64]kit.Entry) {

@@ -70,7 +70,7 @@ func (b *broker) handle(p *sim.Proc, body any) (any, error) {
 	case deadLetter:
 		return true, b.putAside(p, m)
 	case Fetch:
-		return b.fetch(m), nil
+		return b.fetch(p, m), nil
 	case Join:
 		return b.join(p, m.Consumer), nil
 	case Commit:
@@ -87,6 +87,7 @@ func (b *broker) commit(p *sim.Proc, m Commit) error {
 	if m.Next < b.position(m.Partition) && !b.RewindsPosition {
 		return errLate
 	}
+	b.commits(p, m)
 	return b.Append(p, b.Partitions, true, logged{Record: Record{Partition: m.Partition, Next: m.Next}})
 }
 
@@ -114,14 +115,14 @@ func (b *broker) putAside(p *sim.Proc, m deadLetter) error {
 }
 
 // fetch returns events that all copies in sync have.
-func (b *broker) fetch(m Fetch) Batch {
+func (b *broker) fetch(p *sim.Proc, m Fetch) Batch {
 	r := b.Copies[m.Partition]
 	end := r.Safe
 	if b.ServesUnreplicated {
 		end = len(r.Entries)
 	}
 	after := min(m.After, end)
-	b.counts.Lag = max(b.counts.Lag, end-after)
+	b.serves(p, m.Partition, after, end)
 	batch := Batch{Next: min(after+b.Batch, end)}
 	for _, e := range r.Entries[after:batch.Next] {
 		batch.Events = append(batch.Events, e.Data.Event)

@@ -90,6 +90,7 @@ func (c *cluster) work(p *sim.Proc, broker string, partition, after int, events 
 	for _, e := range events {
 		ok := c.event(p, e)
 		if !ok && (!c.DeadLetters || !c.poisoned(e)) {
+			c.fails(p, e, partition)
 			break // if a handler is unavailable, the event is not to blame
 		}
 		for attempts := 1; !ok && attempts < c.MaxAttempts; attempts++ {
@@ -101,6 +102,7 @@ func (c *cluster) work(p *sim.Proc, broker string, partition, after int, events 
 			}
 		}
 		if ok || c.StoresDeadLetters {
+			c.keeps(p, e, ok)
 			done.Events = append(done.Events, e)
 		}
 		done.Next++

@@ -97,6 +97,7 @@ func (b *broker) produce(p *sim.Proc, shard int, m numbered) error {
 	if repeated {
 		return b.Append(p, shard, b.Acks == "all") // the producer did not get the first answer: wait for the event
 	}
+	b.appends(p, shard, m)
 	err := b.Append(p, shard, b.Acks == "all", logged{Record{Event: m.Event}, m.Sequence})
 	if b.AcknowledgesDeposed && errors.Is(err, insync.ErrDeposed) {
 		for b.Copies[shard].Safe <= len(log) {

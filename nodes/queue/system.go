@@ -126,6 +126,7 @@ type counts struct {
 
 // cluster is what all nodes of a run share.
 type cluster struct {
+	backlog backlog
 	*scenarios.Cluster
 	settings
 	mutants

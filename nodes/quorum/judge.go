@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 var ok = scenarios.Result{Verdict: checker.OK}
@@ -97,8 +99,50 @@ func (c *cluster) confirms(p *sim.Proc, key string, v Version) {
 // stores is called when a replica stores a version. Its time must be that of the write.
 func (c *cluster) stores(p *sim.Proc, key string, v Version) {
 	if written, known := c.written[version{key, v.Value}]; known && written != v.Time && !v.Value.IsNil() {
-		by := time.Duration(v.Time - written).Round(time.Millisecond)
+		by := record.Duration(time.Duration(v.Time - written))
 		c.Breach(p, "%s stores %s=%v with a new timestamp, %v after that of the write", p.Node().Name(), key, v.Value, by)
+	}
+}
+
+// replaces is called when a replica stores a cell in place of another one. A set can lose elements then.
+func (c *cluster) replaces(p *sim.Proc, key string, old, merged Cell) {
+	if _, isSet := merged.newest().Value.Elems(); !isSet || c.Merge == "union" {
+		return
+	}
+	kept := map[checker.Value]bool{}
+	for _, v := range merged {
+		elements, _ := v.Value.Elems()
+		for _, e := range elements {
+			kept[e] = true
+		}
+	}
+	for _, v := range old {
+		elements, _ := v.Value.Elems()
+		for _, e := range elements {
+			if !kept[e] {
+				text := fmt.Sprintf("replaces its set %s by one that counts as newer, but lacks %v", key, e)
+				c.Remark(scenarios.Subject{Name: key, Value: e.String()}, scenarios.Now(p, text))
+			}
+		}
+	}
+}
+
+// forgets is called when a replica drops the tombstone of a key. A replica or a hint that still has the value can bring it back.
+func (c *cluster) forgets(p *sim.Proc, key string, tombstone Version) {
+	remark := func(cell Cell, holder string) {
+		if v := cell.newest(); !v.Value.IsNil() && tombstone.after(v) {
+			text := fmt.Sprintf("forgets the deletion of %s after its grace period, although %s still has the old value", key, holder)
+			c.Remark(scenarios.Subject{Name: key}, scenarios.Now(p, text))
+		}
+	}
+	for _, replica := range c.replicas(key) {
+		for _, name := range c.names {
+			if s := c.servers[name]; s != nil && name == replica {
+				remark(s.cells[key], name)
+			} else if s != nil {
+				remark(s.hints[replica][key].Cell, "a hint on "+name+" for "+replica)
+			}
+		}
 	}
 }
 

@@ -83,6 +83,7 @@ func (s *server) adopt(p *sim.Proc, cells map[string]Cell) {
 func (s *server) collect(p *sim.Proc) {
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
 		if v := s.cells[key].newest(); v.Value.IsNil() && p.Now().UnixNano()-v.Time > int64(s.Grace/time.Nanosecond) {
+			s.forgets(p, key, v)
 			delete(s.cells, key)
 			delete(s.durable, key)
 			s.journal.Append(change{Key: key})

@@ -84,6 +84,7 @@ func (s *server) write(p *sim.Proc, m Write) {
 			return
 		}
 		s.stores(p, m.Key, merged.newest())
+		s.replaces(p, m.Key, s.cells[m.Key], merged)
 		m.Cell = merged
 	}
 	r := change(m)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -99,6 +100,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		if err == nil {
 			if got {
 				s.sold = append(s.sold, Order{op.Input.String(), op.Key})
+				s.receipts = append(s.receipts, scenarios.Now(p, s.region))
 			}
 			return checker.Bool(got), checker.OutcomeOK
 		}

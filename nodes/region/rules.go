@@ -1,6 +1,7 @@
 package region
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -49,6 +50,17 @@ func (c *cluster) acknowledge(p *sim.Proc, e Epoch) {
 		c.both = scenarios.Violated("%s still sells, although %s has sold since %v", p.Node().Name(), c.epoch.Writer, c.since)
 		c.both.Event = p.World().Events()
 	}
+}
+
+// loses makes the lost orders the point of the run. First is the index of the earliest among those that were sold.
+func (c *cluster) loses(first, lost int) {
+	o, receipt := c.sold[first], c.receipts[first]
+	which := "the only confirmed order that is"
+	if lost > 1 {
+		which = fmt.Sprintf("the first of %d confirmed orders that are", lost)
+	}
+	receipt.Text = fmt.Sprintf("places order %s, and %s confirms it: %s lost by the end", o.ID, receipt.Text, which)
+	c.around.Point(scenarios.Subject{Name: o.Product, Value: o.ID}, receipt)
 }
 
 // sellers returns the regions with customers.

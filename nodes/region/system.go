@@ -97,15 +97,16 @@ type cluster struct {
 	failback  string   // the region to which an operator wants to move the sales
 
 	// Seen from outside:
-	servers map[string]*server
-	sold    []Order // acknowledged
-	inBoth  map[Order]bool
-	dropped map[Order]scenarios.Earlier
-	epoch   Epoch // the newest in which an order was acknowledged
-	since   scenarios.Earlier
-	last    time.Duration // an order was acknowledged
-	gap     time.Duration
-	both    scenarios.Result // violated since two regions sold at the same time
+	servers  map[string]*server
+	sold     []Order             // acknowledged
+	receipts []scenarios.Earlier // when a customer learned of each; the text is the region
+	inBoth   map[Order]bool
+	dropped  map[Order]scenarios.Earlier
+	epoch    Epoch // the newest in which an order was acknowledged
+	since    scenarios.Earlier
+	last     time.Duration // an order was acknowledged
+	gap      time.Duration
+	both     scenarios.Result // violated since two regions sold at the same time
 }
 
 func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
@@ -140,13 +141,19 @@ func measure(r *scenarios.Run) []scenarios.Measure {
 	c := of(r.Cluster)
 	known, sold := c.known(), map[string]int{}
 	n := counts{Outage: max(c.gap, r.World.Now()-c.last)}
-	for _, o := range c.sold {
+	first := 0 // of the lost orders
+	for i, o := range c.sold {
 		if !known[o] {
-			n.Lost++
+			if n.Lost++; n.Lost == 1 {
+				first = i
+			}
 		}
 		if sold[o.Product]++; sold[o.Product] > c.Pieces {
 			n.Oversold++
 		}
+	}
+	if n.Lost > 0 {
+		c.loses(first, n.Lost)
 	}
 	return kit.Measures(n)
 }

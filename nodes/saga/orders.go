@@ -33,6 +33,9 @@ func (c *cluster) boot(name string) func(p *sim.Proc) {
 		open := slices.DeleteFunc(slices.Sorted(maps.Keys(s.sagas)), func(id string) bool { return s.sagas[id].Ended })
 		p.Show(func() []sim.Field { return kit.Fields("sagas", len(s.sagas)) })
 		p.Serve(s.handle)
+		if len(open) > 0 && c.ForgetsSagas {
+			c.around.Breach(p, "%s restarts and does not continue the open orders in its journal, such as order %s", name, open[0])
+		}
 		if len(open) == 0 || c.ForgetsSagas {
 			return
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // rules remembers what happened to keys and transactions, as seen from outside. So the story of a run can say which rule of the
@@ -51,7 +52,7 @@ func (r *replica) shows(p *sim.Proc, q Request, limit Time) {
 	newest := r.Rows[q.Key].before(limit)
 	if late := time.Duration(newest.At - q.At); late > 0 {
 		r.Breach(p, "%s answers a read of %s without its newest value, which was written %v later by the clocks. They can differ by %v, so it may have been there before",
-			r.name, q.Key, late.Round(time.Millisecond), r.MaxOffset)
+			r.name, q.Key, record.Duration(late), r.MaxOffset)
 	}
 }
 

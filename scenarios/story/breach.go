@@ -11,6 +11,9 @@ import (
 // breaches, it tells the one that shares the most with the failure: its operation, or names and numbers in the verdict.
 func (t *telling) breach(c *scenarios.Result) {
 	begin, end, roots, about := uint64(0), c.Event, map[uint64]int{}, slices.Clone(c.Nodes)
+	if t.follows.Name != "" && len(c.Operations) > 0 && c.Operations[0].Key == "" { // transactions
+		about = append(about, t.follows.Name)
+	}
 	if len(c.Operations) == 0 { // else it has numbers of operations
 		about = append(about, mentions(c.Reason)...)
 	} else if losesWrite(c) {
@@ -25,10 +28,16 @@ func (t *telling) breach(c *scenarios.Result) {
 		}
 		about = append(about, op.Key, written(op.Op, op.Input).String())
 	}
+	echoes := func(*scenarios.Breach) bool { return false }
 	if len(c.Operations) > 0 && c.Operations[0].Op == "read" && c.Event != 0 {
 		ops := t.named(c.Operations)
 		if from := t.answer(&ops[0]); from != nil {
-			about = append(about, from.Peer)
+			value := ops[0].Output.String()
+			about = append(about, from.Peer, value)
+			// A read can spread its wrong value, as with a read repair. That is a result of the harm.
+			echoes = func(b *scenarios.Breach) bool {
+				return b.Event > from.Message && slices.Contains(mentions(b.Text), value)
+			}
 		}
 		if w := t.missed(ops); w != nil {
 			roots[t.run.Context(w.CallEvent).Root] = 2
@@ -39,6 +48,9 @@ func (t *telling) breach(c *scenarios.Result) {
 	for i := range t.report.Breaches() {
 		b := &t.report.Breaches()[i]
 		if end != 0 && b.Event > end || !t.run.Has(b.Event) {
+			continue
+		}
+		if write := assignment.FindStringSubmatch(b.Text); write != nil && len(c.Moments) > 0 && t.isOther(write[1], c) {
 			continue
 		}
 		score := 0
@@ -53,6 +65,9 @@ func (t *telling) breach(c *scenarios.Result) {
 				score += 2
 			}
 		}
+		if echoes(b) {
+			score = 0
+		}
 		if score > best || score == best && c.Event != 0 {
 			top, best = b, score
 		}
@@ -60,13 +75,18 @@ func (t *telling) breach(c *scenarios.Result) {
 	if top == nil {
 		return
 	}
-	t.because(99, top.Event, "%s.", top.Text)
+	t.because(99, top.Event, "%s.", t.focused(top.Text))
 	for _, m := range top.Earlier {
 		if m.Text != "" {
 			t.because(96, m.Event, "%s %s.", m.Who, m.Text)
 		}
 	}
 	t.explained = top.Event
+}
+
+// isOther reports whether a check that names no operation is about one write, and that has another key.
+func (t *telling) isOther(key string, c *scenarios.Result) bool {
+	return len(c.Operations) == 0 && t.follows.Value != "" && t.follows.Name != key
 }
 
 var (

@@ -48,8 +48,13 @@ func cause(ctx context.Context, s scenarios.Sweep, seed uint64) string {
 		return ""
 	}
 	for _, b := range report.Breaches() { // a rule that a server broke
-		if i := slices.IndexFunc(told.Sentences, func(x scenarios.Sentence) bool { return strings.EqualFold(x.Text, b.Text+".") }); i >= 0 {
-			return told.Sentences[i].Text
+		for _, x := range told.Sentences {
+			if strings.EqualFold(x.Text, b.Text+".") {
+				return x.Text
+			}
+			if x.Event == b.Event && strings.Contains(x.Text, "another key") { // see [telling.focused]
+				return b.Text + "."
+			}
 		}
 	}
 	for _, x := range told.Sentences {

@@ -51,7 +51,7 @@ func (t *telling) answers(op *checker.Operation) (first, from *sim.Event) {
 // history tells why an operation returned what it did. The others contradict it.
 func (t *telling) history(ops []checker.Operation) {
 	op := &ops[0]
-	if t.missing(op) || t.withdrawn(ops) {
+	if t.missing(op) || t.withdrawn(ops) || t.counter(op) {
 		return
 	}
 	defer t.between(ops)
@@ -71,7 +71,7 @@ func (t *telling) history(ops []checker.Operation) {
 		from = w.CallEvent
 		request, reply := t.confirmed(w)
 		if request != nil {
-			keeper = request.Peer
+			keeper = reply.Peer
 		}
 		before := t.unaware(w, op, x, request, got.Message)
 		switch {
@@ -189,7 +189,8 @@ func (t *telling) missed(ops []checker.Operation) (w *checker.Operation) {
 			left = c.Output
 		}
 		refused := c.Op == "cas" && c.Output == checker.Bool(false)
-		if c.Return <= op.Call && c.Outcome == checker.OutcomeOK && !refused && !c.Input.IsNil() && left != op.Output && (w == nil || c.Return > w.Return) {
+		writes := !refused && (!c.Input.IsNil() || c.Op == "write") // a write of nil is a deletion
+		if c.Return <= op.Call && c.Outcome == checker.OutcomeOK && writes && left != op.Output && (w == nil || c.Return > w.Return) {
 			w = c
 		}
 	}
@@ -209,31 +210,6 @@ func (t *telling) missed(ops []checker.Operation) (w *checker.Operation) {
 		}
 	}
 	return nil
-}
-
-// does describes an operation without its client: "writes k0=7003".
-func does(op *checker.Operation) string {
-	switch {
-	case op.Op == "write":
-		return "writes " + op.Key + "=" + op.Input.String()
-	case op.Op == "read":
-		return "reads " + op.Key
-	case op.Key == "": // a transaction
-		return "runs " + brief(op.Input)
-	case op.Input.IsNil():
-		return "calls " + op.Op + " of " + op.Key
-	}
-	return "calls " + op.Op + " " + op.Input.String() + " of " + op.Key
-}
-
-// brief returns the text of a value, or its beginning if it is long.
-func brief(v checker.Value) string {
-	const most = 100
-	text := v.String()
-	if len(text) > most {
-		text = text[:most] + ".."
-	}
-	return text
 }
 
 // refusal matches answers of servers that have not carried out a request.
@@ -274,6 +250,11 @@ func (t *telling) exchange(op *checker.Operation) (request, reply *sim.Event) {
 	last, ok := t.run.Event(op.ReturnEvent)
 	for ok && last.Kind != sim.KindDeliver && last.Node == op.Client && last.Cause > op.CallEvent { // a client program computes first
 		last, ok = t.run.Event(last.Cause)
+	}
+	if _, is := jsonOf(last.Body); ok && is && arrives(&last, op.Client) { // Maelstrom names the request
+		if request, ok := t.run.Event(last.Call); ok {
+			return &request, &last
+		}
 	}
 	if _, raw := last.Body.([]byte); !ok || !raw || !arrives(&last, op.Client) {
 		return nil, nil
@@ -350,6 +331,8 @@ func (t *telling) unaware(w, read *checker.Operation, x string, request *sim.Eve
 			t.origin(read, x, until)
 		case request != nil && t.replicates(request.Peer, x, read, until):
 			return " before " + x + " has it"
+		case news.IsNil():
+			t.say(82, until, nil, "%s has never been told of the deletion.", x)
 		default:
 			t.say(82, until, nil, "%s has never been told of %s=%v.", x, w.Key, news)
 		}
@@ -382,7 +365,12 @@ func (t *telling) origin(read *checker.Operation, x string, until uint64) {
 	if t.entry(x, "applied", until) > 0 {
 		return
 	}
-	if had := t.find(until, 1, func(e *sim.Event) bool { return arrives(e, x) && !t.part(e, read) && t.brings(e, read) }); had != nil {
+	brings := func(e *sim.Event) bool { return arrives(e, x) && !t.part(e, read) && t.brings(e, read) }
+	had := t.find(until, 1, func(e *sim.Event) bool { return brings(e) && !t.ofRead(e) })
+	if had == nil {
+		had = t.find(until, 1, brings)
+	}
+	if had != nil {
 		t.receives(had, read, 76, false)
 	}
 }
@@ -427,7 +415,7 @@ func (t *telling) receives(e *sim.Event, op *checker.Operation, weight int, old 
 		}
 	}
 	if contains(e.Body, op.Key, value) {
-		what = op.Key + "=" + value.String()
+		what = change(op.Key, value)
 	}
 	if old {
 		what = "the old value " + what
@@ -448,11 +436,11 @@ func (t *telling) pending(w *checker.Operation, x string, until uint64) bool {
 		return e.Kind == sim.KindSend && e.Peer == x && e.Node != w.Client && contains(e.Body, w.Key, news)
 	})
 	if sent != nil {
-		fate := "where it arrives too late"
+		fate := "but it does not arrive in time"
 		if m, _ := t.run.Message(sent.Number); m.Fate == sim.KindDrop && m.End <= until {
 			fate = "but the message is lost"
 		}
-		t.say(88, sent.Number, nil, "%s sends %s=%v to %s, %s.", sent.Node, w.Key, news, x, fate)
+		t.say(88, sent.Number, nil, "%s sends %s to %s, %s.", sent.Node, change(w.Key, news), x, fate)
 		return true
 	}
 	other := t.find(w.CallEvent, w.ReturnEvent, func(e *sim.Event) bool {
@@ -480,7 +468,10 @@ func (t *telling) crashed(node string, from, to uint64, weight int) (crash *sim.
 	}
 	t.say(weight, crash.Number, nil, "%s%s.", record.Headline(crash), loses)
 	if boot := t.find(crash.Number, to, func(e *sim.Event) bool { return e.Kind == sim.KindBoot && e.Node == node }); boot != nil {
-		t.say(weight-20, boot.Number, nil, "%s.", record.Headline(boot))
+		tells := func(s weighted) bool { return strings.HasPrefix(s.Text, record.Headline(boot)+" and ") }
+		if !slices.ContainsFunc(t.told, tells) {
+			t.say(weight-20, boot.Number, nil, "%s.", record.Headline(boot))
+		}
 	}
 	return crash
 }
@@ -520,10 +511,17 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 	}
 	label := ""
 	if news != nil && op.Op == "read" && t.overwritten(op, news) {
-		label = ": a stale read"
+		if label = ": a stale read"; news.Op == "write" && news.Input.IsNil() {
+			label = ": the deleted value is back"
+		}
 	}
-	got := op.Output.String()
+	got := brief(op.Output)
+	elements, isSet := op.Output.Elems()
 	switch {
+	case op.Op == "read" && isSet && news != nil && news.Op == "add" && !slices.Contains(elements, news.Input):
+		got, label = record.Count(len(elements), "element")+", without "+news.Input.String(), ": a stale read"
+	case op.Op == "read" && isSet:
+		got = record.Count(len(elements), "element")
 	case op.Op == "read" && op.Output.IsNil():
 		got = "nothing"
 	case op.Op != "read" && op.Output.IsNil():

@@ -36,7 +36,7 @@ func (d *draft) because(weight int, event uint64, format string, args ...any) {
 func (d *draft) say(weight int, event uint64, nodes []string, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	first, _, _ := strings.Cut(text, " ")
-	if !strings.ContainsAny(first, "/=.0123456789") && !slices.ContainsFunc(d.run.Nodes(), func(n record.Node) bool { return n.Name == words(text)[0] }) {
+	if !strings.ContainsAny(first, "/=.0123456789") && !slices.Contains(d.names(), words(text)[0]) {
 		text = strings.ToUpper(text[:1]) + text[1:]
 	}
 	if i := slices.IndexFunc(d.told, func(w weighted) bool { return w.Text == text }); i >= 0 {
@@ -44,13 +44,27 @@ func (d *draft) say(weight int, event uint64, nodes []string, format string, arg
 		return
 	}
 	if nodes == nil {
-		for _, n := range d.run.Nodes() {
-			if slices.Contains(words(text), n.Name) {
-				nodes = append(nodes, n.Name)
+		for _, name := range d.names() {
+			if slices.Contains(words(text), name) {
+				nodes = append(nodes, name)
 			}
 		}
 	}
 	d.told = append(d.told, weighted{Sentence: scenarios.Sentence{At: d.time(event), Event: event, Nodes: nodes, Text: text}, weight: weight})
+}
+
+// names returns the names of all nodes. If nothing was recorded, they come from the report.
+func (d *draft) names() (names []string) {
+	for _, n := range d.run.Nodes() {
+		names = append(names, n.Name)
+	}
+	if names != nil {
+		return names
+	}
+	for _, m := range d.report.Point().Moments {
+		names = append(names, m.Who)
+	}
+	return slices.Compact(slices.Sorted(slices.Values(append(names, d.report.Nodes...))))
 }
 
 // time returns the time of an event. The report knows some events that the record lacks.
@@ -68,7 +82,17 @@ func (d *draft) time(event uint64) time.Duration {
 			return b.At
 		}
 	}
+	for _, r := range append([]scenarios.Remark{d.report.Point()}, d.report.Remarks()...) {
+		for _, m := range r.Moments {
+			if m.Event == event {
+				return m.At
+			}
+		}
+	}
 	for _, op := range d.report.History().Ops {
+		if op.CallEvent == event {
+			return time.Duration(op.Call)
+		}
 		if op.ReturnEvent == event {
 			return time.Duration(op.Return)
 		}

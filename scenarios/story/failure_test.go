@@ -31,7 +31,7 @@ var failureClaims = []claim{
 	{`^(\S+) (.*), and (\S+) confirms it(?: before (\S+) has it| (before any other server has it)| when only (.*) have it| (before it is on disk))?\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		op := during(report, s.Event, func(op *checker.Operation) bool {
-			return op.Outcome == checker.OutcomeOK && strings.Contains(part[2], op.Key) && strings.Contains(part[2], op.Input.String())
+			return op.Outcome == checker.OutcomeOK && names(part[2], op)
 		})
 		if op == nil || op.Output == checker.Bool(false) || e.Kind != sim.KindDeliver || !e.Answer || e.Node != part[1] || e.Peer != part[3] {
 			return false
@@ -171,10 +171,11 @@ var failureClaims = []claim{
 		op := returned(report, s.Event)
 		return op.Outcome == checker.OutcomeFailed && op.Client == part[1] && strings.Contains(part[2], op.Input.String())
 	}},
-	{`^(\S+) calls (.*) of (\S+), and (\S+) answers (\S+)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		op := returned(report, s.Event)
-		return op != nil && op.Key == part[3] && op.Output.String() == part[5] && answers(r, op, part[1], part[4])
-	}},
+	{`^(\S+) (?:calls|adds|asks to swap) (.*) (?:of|to|in) (\S+), and (\S+) answers (\S+)\.$`,
+		func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			op := returned(report, s.Event)
+			return op != nil && op.Key == part[3] && op.Output.String() == part[5] && answers(r, op, part[1], part[4])
+		}},
 	{`^Through (\S+), (\S+) ((?:appends|writes|reads) .*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		op := during(report, s.Event, func(op *checker.Operation) bool { return op.ReturnEvent == s.Event && didSteps(op, part[3]) })
 		return op != nil && answers(r, op, part[2], part[1])
@@ -196,11 +197,12 @@ var failureClaims = []claim{
 		op := returned(report, s.Event)
 		return op != nil && op.Op == part[2] && op.Outcome == checker.OutcomeOK && op.Key == part[4] && op.Input.String() == part[3] && strings.HasPrefix(op.Client, part[1])
 	}},
-	{`^(\S+) begins to (?:write|call) (.*)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		return slices.ContainsFunc(report.History().Ops, func(op checker.Operation) bool {
-			return op.CallEvent == s.Event && strings.HasPrefix(op.Client, part[1]) && strings.Contains(part[2], op.Key) && strings.Contains(part[2], op.Input.String())
-		})
-	}},
+	{`^(\S+) begins to (?:write|call|add|ask to swap) (\S*\d.*)\.$`,
+		func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			return slices.ContainsFunc(report.History().Ops, func(op checker.Operation) bool {
+				return op.CallEvent == s.Event && strings.HasPrefix(op.Client, part[1]) && names(part[2], &op)
+			})
+		}},
 	{`^(\S+) gets no answer (?:to \S+ )?from (\S+) in time\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindWake && e.Call != 0 && e.Node == part[1] && e.Peer == part[2]
@@ -267,15 +269,16 @@ var failureClaims = []claim{
 		})
 		return e.Kind == sim.KindDeliver && e.Node == part[1] && e.Peer == part[4] && same(&e) && missed
 	}},
-	{`^(\S+) sends (\S+)=(\S+) to (\S+), (where it arrives too late|but the message is lost)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		m, _ := r.Message(s.Event)
-		if !strings.Contains(content(m.Body), part[3]) || part[5] == "but the message is lost" {
-			return m.Fate == sim.KindDrop
-		}
-		return m.End == 0 || slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
-			return len(c.Operations) > 0 && m.End > c.Operations[0].CallEvent
-		})
-	}},
+	{`^(\S+) sends (\S+)=(\S+) to (\S+), (but it does not arrive in time|but the message is lost)\.$`,
+		func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			m, _ := r.Message(s.Event)
+			if !strings.Contains(content(m.Body), part[3]) || part[5] == "but the message is lost" {
+				return m.Fate == sim.KindDrop
+			}
+			return m.End == 0 || slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
+				return len(c.Operations) > 0 && m.End > c.Operations[0].CallEvent
+			})
+		}},
 	{`^(\S+) crashes and loses (.*)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		crash, _ := r.Event(s.Event)
 		count, _, _ := strings.Cut(part[2], " ")
@@ -311,7 +314,7 @@ func isEvidence(report *scenarios.Report, s scenarios.Sentence) bool {
 // isBreach reports whether a sentence tells which rule a server broke, or a moment to which such a sentence refers.
 func isBreach(report *scenarios.Report, s scenarios.Sentence) bool {
 	return slices.ContainsFunc(report.Breaches(), func(b scenarios.Breach) bool {
-		return b.Event == s.Event && strings.EqualFold(s.Text, b.Text+".") || slices.ContainsFunc(b.Earlier, func(m scenarios.Moment) bool { return is(s, m) })
+		return b.Event == s.Event && isAbout(s.Text, b.Text) || slices.ContainsFunc(b.Earlier, func(m scenarios.Moment) bool { return is(s, m) })
 	})
 }
 

@@ -45,8 +45,11 @@ func (f *fault) lasts(event uint64) bool { return f.overlaps(event, event) }
 
 // overlaps reports whether the fault was active between two events.
 func (f *fault) overlaps(from, to uint64) bool {
-	instant := slices.ContainsFunc(faults.Catalog, func(e faults.Entry) bool { return e.Name == f.Name && e.Instant })
-	return f.Event <= to && (f.end == 0 || f.end > from) && (!instant || f.Event >= from)
+	return f.Event <= to && (f.end == 0 || f.end > from) && (!f.isInstant() || f.Event >= from)
+}
+
+func (f *fault) isInstant() bool {
+	return slices.ContainsFunc(faults.Catalog, func(e faults.Entry) bool { return e.Name == f.Name && e.Instant })
 }
 
 // touches reports whether the fault affects one of the nodes.

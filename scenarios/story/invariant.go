@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -25,7 +26,7 @@ func (t *telling) invariant(c *scenarios.Result) {
 	if judged := c.Event != 0 && t.run.Time(t.end) < t.report.At; judged && len(c.Nodes) == 1 && len(c.Moments) == 0 && t.crowd(t.end, c.Nodes[0]) {
 		return
 	}
-	t.say(100, t.end, nil, "%s.", c.Reason)
+	t.say(100, t.end, nil, "%s.", t.verdict(c))
 	if len(c.Nodes) == 0 {
 		return
 	}
@@ -39,8 +40,14 @@ func (t *telling) invariant(c *scenarios.Result) {
 			continue
 		}
 		t.because(97, m.Event, "%s %s%s.", m.Who, m.Text, t.unsynced(m, t.end))
+		if m.Who != x && c.Event != 0 && strings.HasPrefix(m.Text, "accepts ") { // a crash can make it forget that
+			t.crashed(m.Who, m.Event, t.end, 92)
+		}
 	}
 	t.votes(c)
+	if c.Event == 0 && len(c.Moments) > 0 { // judged after the run, so later faults explain nothing
+		t.end = max(t.explained, slices.MaxFunc(c.Moments, func(a, b scenarios.Moment) int { return cmp.Compare(a.Event, b.Event) }).Event)
+	}
 	for _, part := range assignment.FindAllStringSubmatch(c.Reason, -1) { // the older value may have come back
 		for _, op := range t.report.History().Ops {
 			if op.Key == part[1] && op.Outcome == checker.OutcomeOK && !op.Input.IsNil() && written(op.Op, op.Input).String() == part[2] {
@@ -53,7 +60,13 @@ func (t *telling) invariant(c *scenarios.Result) {
 		begin = min(begin, t.explained)
 	}
 	knew := t.explained != 0 || t.outdated(c, x, max(t.run.ByTime(t.run.Time(begin)-1), 1)) || t.informed(c, x)
-	switch crash := t.rebooted(x, begin, t.end); {
+	last := t.end // that a fault can explain
+	if c.Event == 0 && t.explained != 0 && len(c.Moments) == 0 {
+		until := t.time(t.explained) + near
+		last = min(last, t.run.ByTime(until))
+		t.faults = slices.DeleteFunc(t.faults, func(f *fault) bool { return f.At > until && f.Name != "do" })
+	}
+	switch crash := t.rebooted(x, begin, last); {
 	case strings.Contains(c.Reason, "second time"):
 		t.repeated(t.end, x)
 	case crash != nil:
@@ -122,6 +135,9 @@ func (t *telling) outdated(c *scenarios.Result, x string, begin uint64) bool {
 	return true
 }
 
+// carrier matches the names of messages that bring entries. Others can have the same two numbers, as a position in the log.
+var carrier = regexp.MustCompile(`App|Accept|Propose|Entries|Snap|Copy|Sync|Batch`)
+
 // informed tells that the node x had received the entry that contradicts its own. The verdict names the index and
 // both terms, that of the other entry last.
 func (t *telling) informed(c *scenarios.Result, x string) bool {
@@ -131,7 +147,7 @@ func (t *telling) informed(c *scenarios.Result, x string) bool {
 	}
 	other := eras[len(eras)-1]
 	got := t.find(t.end, 1, func(e *sim.Event) bool { return arrives(e, x) && together(e.Body, index, digits.FindString(other)) })
-	if got == nil {
+	if got == nil || index == "0" || !carrier.MatchString(record.Name(got.Body)) {
 		return false
 	}
 	weight := 96
@@ -212,13 +228,15 @@ func (t *telling) repeated(event uint64, x string) {
 	t.say(97, last.Number, nil, "%s%s.", record.Headline(last), more)
 }
 
-// seldom tells of a message that the node x received shortly before an event, if it received few of that
-// kind, such as a snapshot.
+// transfer matches the names of messages that replace the state of a server.
+var transfer = regexp.MustCompile(`Snap|Copy|Install|Restore`)
+
+// seldom tells of a transfer of state that the node x received shortly before an event, if it received few of them.
 func (t *telling) seldom(x string, event uint64) {
 	const few, near = 3, 2 * time.Second
 	count, last := map[string]int{}, map[string]*sim.Event{}
 	t.find(max(t.run.ByTime(t.run.Time(event)-near), 1), event, func(e *sim.Event) bool {
-		if arrives(e, x) {
+		if arrives(e, x) && transfer.MatchString(record.Name(e.Body)) {
 			name := record.Name(e.Body)
 			count[name]++
 			last[name] = e

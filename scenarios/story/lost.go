@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -18,7 +19,7 @@ func (t *telling) lost(c *scenarios.Result) {
 	if request == nil || !t.run.Has(w.CallEvent) {
 		return
 	}
-	keeper := request.Peer
+	keeper := reply.Peer
 	t.say(90, reply.Number, nil, "%s %s, and %s confirms it%s.", w.Client, does(&w), keeper, t.early(&w, reply, x))
 	if c.Event != 0 {
 		t.end = c.Event
@@ -71,7 +72,7 @@ func (t *telling) gone(c *scenarios.Result) {
 		return
 	}
 	t.say(95, reply.Number, nil, "%s %s, and %s confirms it%s.", w.Client, does(&w), reply.Peer, t.early(&w, reply, ""))
-	t.say(100, t.end, nil, "%s.", c.Reason)
+	t.say(100, t.end, nil, "%s.", t.verdict(c))
 	const soon = 10 * time.Second
 	end := t.end
 	t.end = reply.Number
@@ -85,6 +86,7 @@ func (t *telling) gone(c *scenarios.Result) {
 			t.say(70, m.Event, nil, "%s %s.", m.Who, m.Text)
 		}
 	}
+	t.end = end
 }
 
 // instead tells of the last other value of a key that one node sends to another.
@@ -142,4 +144,13 @@ func (t *telling) forgotten(w *checker.Operation, got *sim.Event, x string) {
 		return // another sentence says who leads without the write
 	}
 	t.say(100, t.end, nil, "%s does not have %s=%v when the run ends.", x, w.Key, written(w.Op, w.Input))
+}
+
+// losses tells when a server first drops acknowledged writes for good. Until then, a write that is missing can come back.
+func (t *telling) losses() {
+	i := slices.IndexFunc(t.report.Timeline, func(m scenarios.Moment) bool { return strings.Contains(m.Text, "acknowledged write") })
+	if i >= 0 && t.report.Lost != nil && *t.report.Lost > 0 {
+		m := t.report.Timeline[i]
+		t.say(55, m.Event, nil, "%s %s.", m.Who, m.Text)
+	}
 }

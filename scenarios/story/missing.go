@@ -147,7 +147,7 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 	case "add-and-get":
 		text = fmt.Sprintf("%s raises %s to %v", op.Client, op.Key, op.Output)
 	}
-	_, reply := t.exchange(op)
+	_, reply := t.confirmed(op)
 	if reply == nil {
 		t.say(weight, op.ReturnEvent, nil, "%s and gets a confirmation%s.", text, more)
 		return ""

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -9,6 +10,9 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
+
+// counted has nouns for the fields whose names are none.
+var counted = map[string]string{"running": "running requests", "waiting": "waiting requests", "queue": "queued requests"}
 
 // level is a number that a node shows, such as the length of a queue.
 type level struct {
@@ -36,15 +40,15 @@ func (o *outage) peak() {
 			}
 		}
 	}
-	if top == nil {
+	if top == nil || o.explained != 0 { // a broken rule explains more
 		return
 	}
 	before := "Until"
 	if o.first > 1 {
 		before = "Just before"
 	}
-	o.say(80, top.event, []string{top.node}, "%s shows %s: %d. %s %s, it was at most %d.",
-		top.node, top.name, top.now, before, moment(o.run.Time(o.calm)), top.old)
+	o.say(80, top.event, []string{top.node}, "On %s, the number of %s reaches %d. %s %s, it was at most %d.",
+		top.node, cmp.Or(counted[top.name], top.name), top.now, before, moment(o.run.Time(o.calm)), top.old)
 }
 
 // levels returns the numbers of a node by their names. After an outage, they no longer count.

@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -18,8 +19,8 @@ type outage struct {
 	worse bool   // servers are still overloaded, or have more work for each operation
 }
 
-// outage tells of operations that got no answer, an error or a late answer.
-func (t *telling) outage(harm *trouble) {
+// outage tells of operations that got no answer, an error or a late answer. The check is nil if none has failed.
+func (t *telling) outage(harm *trouble, c *scenarios.Result) {
 	if harm == nil || !t.run.Has(harm.ops[0].CallEvent) {
 		return
 	}
@@ -36,6 +37,8 @@ func (t *telling) outage(harm *trouble) {
 	}
 	o.share()
 	o.delay()
+	o.missedObjective(c)
+	o.reaction()
 	told := len(o.told)
 	if o.stops(); len(o.told) == told && o.phase != nil {
 		o.commonError()
@@ -47,7 +50,9 @@ func (t *telling) outage(harm *trouble) {
 	}
 	if o.run.Time(o.calm) > scenarios.Gap { // a comparison needs a calm time
 		o.requests()
-		o.peak()
+		if o.peak(); len(t.faults) == 0 {
+			t.surge(o.run.Time(o.since))
+		}
 	}
 	o.active()
 }
@@ -60,9 +65,37 @@ func (o *outage) isFinal() bool { return o.whole.Length() > 0 && o.success == ni
 
 // share tells how many operations of the phase failed.
 func (o *outage) share() {
-	if p := o.phase; p != nil {
-		o.say(97, o.since, nil, "%d of the %d operations from %s to %s fail or time out.",
-			p.Unsuccessful(), p.Operations, moment(p.From), moment(p.To))
+	if o.phase != nil {
+		o.sayShare(o.phase)
+	}
+}
+
+func (o *outage) sayShare(p *scenarios.Phase) {
+	event := o.since
+	if i := slices.IndexFunc(o.ops, func(op checker.Operation) bool { return time.Duration(op.Call) >= p.From }); i > 0 {
+		event = o.ops[i].CallEvent
+	}
+	o.say(97, event, nil, "%d of the %d operations from %s to %s fail or time out.",
+		p.Unsuccessful(), p.Operations, moment(p.From), moment(p.To))
+}
+
+// missedObjective tells the harm in numbers, unless an outage says it: the failures of the worst phase, or else the verdict.
+func (o *outage) missedObjective(c *scenarios.Result) {
+	const part = 10 // a phase counts if one of this number of operations fails
+	if c == nil || o.whole.Length() > 0 {
+		return
+	}
+	middle := time.Duration(o.ops[len(o.ops)/2].Call)
+	for i := range o.report.Phases {
+		if p := &o.report.Phases[i]; p.From <= middle && middle < p.To && part*p.Unsuccessful() > p.Operations {
+			o.sayShare(p)
+			return
+		}
+	}
+	if objective, measured, found := strings.Cut(c.Reason, ": "); found && c.Check == "objectives" {
+		o.say(97, o.ops[len(o.ops)-1].ReturnEvent, nil, "The objective \"%s\" is missed: it %s.", objective, measured)
+	} else {
+		o.say(97, o.ops[len(o.ops)-1].ReturnEvent, nil, "%s.", o.verdict(c))
 	}
 }
 
@@ -90,13 +123,23 @@ func (o *outage) delay() {
 	if o.slow == nil {
 		return
 	}
-	o.say(97, o.since, nil, "Operations take up to %s to succeed.", lengthText(o.slow.Max))
+	o.say(97, o.since, nil, "Operations take up to %s to succeed%s.", lengthText(o.slow.Max), o.rise())
 	for _, m := range slices.Backward(o.report.Timeline) {
 		if m.Who != "fault" && m.Event > o.since && m.Event < o.ops[0].ReturnEvent {
 			o.say(88, m.Event, []string{m.Who}, "%s %s.", m.Who, m.Text)
 			return
 		}
 	}
+}
+
+// rise returns an addition to the sentence about a slow phase: its p99, if that is far above the one of the phase before.
+func (o *outage) rise() string {
+	const factor = 3
+	i := slices.IndexFunc(o.report.Phases, func(p scenarios.Phase) bool { return p.From == o.slow.From })
+	if i < 1 || o.report.Phases[i-1].OK == 0 || o.slow.P99 < factor*o.report.Phases[i-1].P99 {
+		return ""
+	}
+	return ", and p99 rises from " + lengthText(o.report.Phases[i-1].P99) + " to " + lengthText(o.slow.P99)
 }
 
 // silence tells of the outage, if there is one.

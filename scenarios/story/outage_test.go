@@ -58,9 +58,12 @@ var outageClaims = []claim{
 			return p.Operations-p.OK == number(part[1]) && p.Operations == number(part[2]) && near(part[3], p.From) && near(part[4], p.To)
 		})
 	}},
-	{`^Operations take up to (\S+) to succeed\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		return slices.ContainsFunc(report.Phases, func(p scenarios.Phase) bool { return p.From <= s.At && s.At < p.To && near(part[1], p.Max) })
-	}},
+	{`^Operations take up to (\S+) to succeed(?:, and p99 rises from \S+ to (\S+))?\.$`,
+		func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			return slices.ContainsFunc(report.Phases, func(p scenarios.Phase) bool {
+				return p.From <= s.At && s.At < p.To && near(part[1], p.Max) && (part[2] == "" || near(part[2], p.P99))
+			})
+		}},
 	{`^(\d+) operations? succeeds?, then none for the next (\S+)\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		return slices.ContainsFunc(report.Outages, func(p scenarios.Period) bool {
 			return p.From >= s.At && near(part[2], p.Length()) && succeeded(report, s.At-1, p.From+1) == number(part[1]) && succeeded(report, p.From, p.To) == 0
@@ -146,24 +149,28 @@ var outageClaims = []claim{
 		err, _ := e.Body.(error)
 		return err != nil && strconv.Quote(err.Error()) == part[3] && e.Peer == part[1] && e.Node == part[2]
 	}},
-	{`^(\S+) shows (.*): (\d+)\. (?:Until|Just before) (\S+), it was at most (\d+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
-		until, err := time.ParseDuration(part[4])
-		most, now, holds := number(part[5]), number(part[3]), err == nil
-		node := slices.IndexFunc(r.Nodes(), func(n record.Node) bool { return n.Name == part[1] })
-		r.States(node, func(state *record.State) bool {
-			value := map[string]int{"processes waiting for a core": state.WorkQueue, "messages in the inbox": state.Inbox, "disk operations in the queue": state.DiskQueue}
-			v, ok := value[part[2]]
-			if !ok {
-				v = number(state.Field(part[2]))
-			}
-			counts := strings.Contains(s.Text, "Until") || state.At > until-scenarios.Gap
-			if counts && state.At < until-10*time.Millisecond && v > most || state.Event == s.Event && v != now {
-				holds = false
-			}
+	{`^On (\S+), the number of (.*) reaches (\d+)\. (?:Until|Just before) (\S+), it was at most (\d+)\.$`,
+		func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			until, err := time.ParseDuration(part[4])
+			most, now, holds := number(part[5]), number(part[3]), err == nil
+			node := slices.IndexFunc(r.Nodes(), func(n record.Node) bool { return n.Name == part[1] })
+			r.States(node, func(state *record.State) bool {
+				value := map[string]int{
+					"processes waiting for a core": state.WorkQueue, "messages in the inbox": state.Inbox,
+					"disk operations in the queue": state.DiskQueue,
+				}
+				v, ok := value[part[2]]
+				if !ok {
+					v = number(state.Field(strings.TrimSuffix(part[2], " requests")))
+				}
+				counts := strings.Contains(s.Text, "Until") || state.At > until-scenarios.Gap
+				if counts && state.At < until-10*time.Millisecond && v > most || state.Event == s.Event && v != now {
+					holds = false
+				}
+				return holds
+			})
 			return holds
-		})
-		return holds
-	}},
+		}},
 	{`^(?:From now on|For now), each operation causes (\S+) requests instead of (\S+)\.$`, func(_ *record.Run, _ *scenarios.Report, _ scenarios.Sentence, part []string) bool {
 		now, _ := strconv.ParseFloat(part[1], 64)
 		old, _ := strconv.ParseFloat(part[2], 64)
@@ -460,10 +467,10 @@ var compiled = map[string]*regexp.Regexp{}
 
 // holds reports whether a sentence is true.
 func holds(r *record.Run, report *scenarios.Report, s scenarios.Sentence) bool {
-	if isBreach(report, s) {
+	if isBreach(report, s) || isRemark(report, s) {
 		return true
 	}
-	for _, c := range slices.Concat(outageClaims, failureClaims) {
+	for _, c := range slices.Concat(subjectClaims, outageClaims, failureClaims) {
 		if compiled[c.pattern] == nil {
 			compiled[c.pattern] = regexp.MustCompile(c.pattern)
 		}

@@ -2,6 +2,7 @@ package story
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -124,8 +125,12 @@ func words(text string) []string {
 // value nil counts only if the message names the key.
 func contains(body any, key string, v checker.Value) bool {
 	if raw, is := body.([]byte); is { // of a program
-		words := strings.FieldsFunc(string(raw), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+		words := tokens(string(raw))
 		return !v.IsNil() && slices.Contains(words, key) && slices.Contains(words, v.String())
+	}
+	if text, is := jsonOf(body); is { // its keys are numbers, so only a value that is no key and no ID of a message can be found
+		const digits = 4
+		return len(v.String()) >= digits && slices.Contains(tokens(text), v.String()) && !strings.Contains(text, `"msg_id":`+v.String())
 	}
 	return (!v.IsNil() || names(body, key)) && within(reflect.ValueOf(body), func(x reflect.Value) answer {
 		if !x.CanInterface() {
@@ -137,6 +142,37 @@ func contains(body any, key string, v checker.Value) bool {
 		}
 		return isValue(x, v)
 	})
+}
+
+func tokens(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+// jsonOf returns the body of a message of Maelstrom. It reports whether the message is one.
+func jsonOf(body any) (string, bool) {
+	m, is := body.(interface {
+		fmt.Stringer
+		TraceName() string
+	})
+	if !is {
+		return "", false
+	}
+	text := m.String()
+	return text, strings.HasPrefix(text, "{") && json.Valid([]byte(text))
+}
+
+// messageName returns the name of a message for a sentence. Bytes and plain values have none.
+func messageName(e *sim.Event) string {
+	if _, is := jsonOf(e.Body); is {
+		return strconv.Quote(record.Name(e.Body))
+	}
+	if name := record.Name(e.Body); name != "" && unicode.IsUpper(rune(name[0])) {
+		return name
+	}
+	if e.Answer {
+		return "its answer"
+	}
+	return "a message"
 }
 
 // returns reports whether an answer contains this value, which can be nil.
@@ -273,6 +309,9 @@ func within(message reflect.Value, wanted func(reflect.Value) answer) bool {
 // opaque reports whether a message contains bytes in which the value could hide: many, such as a snapshot, or its text.
 func opaque(body any, value checker.Value) bool {
 	const many = 100
+	if _, is := jsonOf(body); is {
+		return true
+	}
 	return within(reflect.ValueOf(body), func(x reflect.Value) answer {
 		if x.Kind() == reflect.Slice && x.Type().Elem().Kind() == reflect.Uint8 {
 			return sure(x.Len() > many || bytes.Contains(x.Bytes(), []byte(value.String())))

@@ -158,6 +158,9 @@ func (o *outage) sayStops(group []stop, names []string) {
 	if o.ops[0].Outcome == checker.OutcomeOK {
 		what = "slow"
 	}
+	if len(names) == 1 {
+		o.follows.Name = names[0]
+	}
 	most := func(nodes []string, format string, args ...any) {
 		o.say(90, first.event, nodes, "%s %s", o.most(), fmt.Sprintf(format, args...))
 	}

@@ -16,12 +16,12 @@ import (
 // most is the number of sentences that a story can have.
 const most = 6
 
-// Tell returns the story of a run that failed or harmed its clients, or nil. It repeats the run up to the trouble,
+// Tell returns the story of a run that failed, harmed its clients or has a point, or nil. It repeats the run up to the trouble,
 // and records the part that the story needs. The report must be that of this run.
 func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, report *scenarios.Report) (*scenarios.Story, error) {
 	harm := troubleOf(report)
 	if report.Outcome() == sim.OK && harm == nil {
-		return nil, nil
+		return pointOf(report), nil
 	}
 	plain := &scenarios.Story{Rule: report.Reason}
 	if report.Hash == "" { // a process hung, and would hang again
@@ -110,7 +110,7 @@ func checkRepeat(run *scenarios.Run, report *scenarios.Report) error {
 	return nil
 }
 
-// Of returns the story of a recorded run that failed or harmed its clients, or nil.
+// Of returns the story of a recorded run that failed, harmed its clients or has a point, or nil.
 func Of(run *record.Run, report *scenarios.Report) *scenarios.Story {
 	return of(run, report, troubleOf(report), nil, nil)
 }
@@ -118,7 +118,7 @@ func Of(run *record.Run, report *scenarios.Report) *scenarios.Story {
 // of tells a story without the faults that begin at some events. The stall is one that the failure needs, or nil.
 func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool, stall *sim.Stalled) *scenarios.Story {
 	if report.Outcome() == sim.OK && harm == nil {
-		return nil
+		return pointOf(report)
 	}
 	d := draft{run: run, report: report}
 	t := &telling{draft: d, faults: faultsOf(report, without), end: run.Events()}
@@ -130,6 +130,10 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		c = &scenarios.Result{Reason: report.Reason, Event: cmp.Or(report.Event, run.Events()), Nodes: crashed.FindStringSubmatch(report.Reason)}
 		c.Nodes = c.Nodes[min(1, len(c.Nodes)):]
 	}
+	if c != nil {
+		c = t.incident(c)
+	}
+	t.follows = t.subjectOf(c)
 	about := cmp.Or(c, &scenarios.Result{})
 	if c == nil && harm != nil {
 		about.Operations = harm.ops
@@ -141,7 +145,10 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 	}
 	switch {
 	case c == nil || isAboutService(c):
-		t.outage(harm)
+		t.outage(harm, c)
+		if t.point() {
+			t.follows = report.Point().About
+		}
 	case t.statements(c):
 	case len(c.Operations) > 0 && c.Event != 0 && c.Event == c.Operations[0].ReturnEvent:
 		t.end = c.Event
@@ -167,6 +174,11 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		t.end = run.Events()
 		t.invariant(c)
 	}
+	if c != nil && !isAboutService(c) {
+		t.remarks(t.follows)
+		t.trigger(c)
+	}
+	t.losses()
 	if len(t.told) < 2 {
 		for _, f := range t.faults {
 			if f.lasts(t.end) {
@@ -174,7 +186,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 			}
 		}
 	}
-	return &scenarios.Story{Sentences: t.best(), Rule: report.Reason, Follows: subjectOf(c)}
+	return &scenarios.Story{Sentences: t.best(), Rule: report.Reason, Follows: t.follows}
 }
 
 // crashed finds the node in the outcome of a run whose program has panicked.
@@ -206,6 +218,7 @@ type telling struct {
 	end    uint64 // the event of the failure
 	inside bool   // the servers broke a rule among themselves, so links to clients do not matter
 
+	follows   scenarios.Subject
 	explained uint64 // the event at which a server broke a rule, or 0
 }
 

@@ -45,6 +45,20 @@ func TestStories(t *testing.T) {
 		seed         uint64
 		want         string
 	}{
+		{"quorum/deleted-row", "", 1703, `
+     4.00s  n3 crashes.
+     5.31s  n1 receives k79=23001 from c2.
+     8.72s  n1 receives the deletion of k79 from n2.
+     8.72s  c10 deletes k79, and n2 confirms it.
+    10.74s  n1 forgets the deletion of k79 after its grace period, although a hint on n1 for n3 still has the old value.
+    12.11s  c7 reads k79 from n1 and gets 23001: the deleted value is back.
+`},
+		{"queue/frozen-consumer", "trusts-old-consumers", 1296, `
+     3.97s  c2 sends k13=102001, and n1 confirms it.
+     4.00s  consumer1 is paused.
+     6.02s  db accepts the results of consumer1 for k13=102001, event 323 of partition 2, although it has had those up to event 362.
+    25.00s  86 of 4801 acknowledged events are processed more than once.
+`},
 		{"raft/minority-leader", "reads-without-quorum", 2, `
      5.00s  n4, the leader, is cut off from the other servers.
      6.25s  n3 becomes leader of term 3.
@@ -76,7 +90,6 @@ func TestStories(t *testing.T) {
 		{"zab/paused-holder", "", 1, `
     12.00s  c1, c2 and c3 are paused.
     14.96s  resource accepts a change by c5 with token 161.
-    15.00s  c1 receives Beat from n5.
     15.00s  c1 changes what locks/k0/ protects with token 134, after c5 did with token 161 at 14.96s.
 `},
 	} {

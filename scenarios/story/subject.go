@@ -1,6 +1,7 @@
 package story
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -8,11 +9,18 @@ import (
 )
 
 // subjectOf returns the thing that a violated check is about: the key of its first operation, and the first write of that
-// key among its operations. The check can be nil.
-func subjectOf(c *scenarios.Result) (s scenarios.Subject) {
+// key among its operations. Without operations, it is the thing that the verdict names. The check can be nil.
+func (t *telling) subjectOf(c *scenarios.Result) (s scenarios.Subject) {
 	const most = 3 // operations
-	if c == nil || len(c.Operations) == 0 || isAboutService(c) {
+	if c == nil || isAboutService(c) {
 		return s
+	}
+	if len(c.Operations) == 0 {
+		text := c.Reason
+		for _, m := range c.Moments {
+			text += " " + m.Text
+		}
+		return t.subjectIn(text)
 	}
 	s.Name = c.Operations[0].Key
 	if steps := stepsOf(c.Operations[0].Input); s.Name == "" && len(steps) > 0 {
@@ -40,4 +48,39 @@ func sharedKey(steps []step, others []checker.Operation) string {
 		}
 	}
 	return steps[0].key
+}
+
+// identified finds a thing that has the input of an operation as its ID.
+var identified = regexp.MustCompile(`\b(?:order|coin|command|payment) (\d+)\b`)
+
+// subjectIn returns the write, the order or the like, or else the first key of the history that a text names.
+func (t *telling) subjectIn(text string) scenarios.Subject {
+	write, id, keys := assignment.FindStringSubmatch(text), identified.FindStringSubmatch(text), map[string]bool{}
+	for _, op := range t.report.History().Ops {
+		keys[op.Key] = true
+		if write != nil && op.Key == write[1] && op.Input.String() == write[2] || id != nil && op.Input.String() == id[1] {
+			return scenarios.Subject{Name: op.Key, Value: op.Input.String(), Operations: []uint64{op.CallEvent}}
+		}
+	}
+	for _, word := range words(text) {
+		if keys[word] {
+			return scenarios.Subject{Name: word}
+		}
+	}
+	return scenarios.Subject{}
+}
+
+// numberedKey finds a key of the built-in workloads, with its value if it has one.
+var numberedKey = regexp.MustCompile(`\bk\d+(=\d+)?\b`)
+
+// focused returns a text without its key, if that is not the one that the story follows.
+func (t *telling) focused(text string) string {
+	found := numberedKey.FindAllString(text, -1)
+	if len(found) != 1 || !numberedKey.MatchString(t.follows.Name) || slices.Contains(words(text), t.follows.Name) {
+		return text
+	}
+	if assignment.MatchString(found[0]) {
+		return numberedKey.ReplaceAllString(text, "a value of another key")
+	}
+	return numberedKey.ReplaceAllString(text, "another key")
 }

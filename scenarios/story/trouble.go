@@ -39,7 +39,7 @@ func troubleOf(report *scenarios.Report) *trouble {
 	var t *trouble
 	switch c := broken(report); {
 	case c == nil && report.Outcome() != sim.Crashed:
-		if t = greatestHarm(report); len(t.all) == 0 {
+		if t = greatestHarm(report); len(t.all) == 0 && len(report.Point().Moments) == 0 { // a point tells more than waits
 			t = slowness(report)
 		}
 	case c != nil && isAboutService(c):

@@ -251,8 +251,8 @@ func (s *Screen) ask() {
 			if found == nil {
 				found = &scenarios.Story{}
 			}
-			if len(found.Sentences) < 2 { // a single sentence tells less than the timeline
-				found.Sentences = story.Timeline(t.Run, report)
+			if len(found.Sentences) == 0 {
+				found.Sentences = story.Outline(story.Timeline(t.Run, report))
 			}
 			if text := strings.Join(result, "\n"); text != "" {
 				found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
