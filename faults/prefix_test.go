@@ -31,6 +31,7 @@ func historyOf(t *rapid.T, s faults.Schedule, line string, before time.Duration,
 	c := newToy(t, 1, 4)
 	defer c.w.Close()
 	c.leader = c.firstUp
+	line = strings.ReplaceAll(line, "disable ", "kill ") // as it runs without a supervisor
 	h, sum := history{}, fnv.New64a()
 	c.w.Observe(sim.ObserverFunc(func(e *sim.Event) {
 		text := e.Text

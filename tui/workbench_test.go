@@ -214,7 +214,7 @@ func TestGallery(t *testing.T) {
 	path := write(t, dir, kiosk)
 	p := open(t, play.Script{Scenario: load(t, path)}, dir, "", 100, 40)
 	p.keys("g").sees("stale read", "bank/", "Topics: ").lacks("app/calm").keys("esc").sees("✗ web")
-	p.keys("g", "down", "down", "down", "down", "down", "down", "down", "enter").sees("> app/", "app/calm").lacks("bank/")
+	p.keys("g", "down", "down", "down", "down", "down", "down", "down", "down", "enter").sees("> app/", "app/calm").lacks("bank/")
 	p.keys("ctrl+u", dir, "enter").sees("is no file")
 	p.keys("ctrl+u", "metastable").sees("app/retry-storm").keys("ctrl+u", path, "enter").wait().sees("app/kiosk").lacks("gallery")
 }
