@@ -26,6 +26,9 @@ func (d *denseStorm) consider(o occurrence) {
 	if d.isFailover() && o.verb == sends {
 		d.noteSent(o)
 	}
+	if d.isMaintenance() && o.verb == logs {
+		d.noteLogged(o)
+	}
 	exact := o.verb == reaches || changes.includes(o.verb)
 	if exact {
 		if d.instant != now {

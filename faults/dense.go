@@ -31,7 +31,8 @@ type denseStorm struct {
 	patience      int           // interruptions in a row without a successful operation, before the storm rests
 	background    []*Family     // of the sparse storm underneath
 	companions    []companion
-	inTurn        bool // an interruption begins only after the last has ended
+	mishaps       []*interruption // in a seed of maintenance
+	inTurn        bool            // an interruption begins only after the last has ended
 
 	aim
 	failovers
@@ -69,12 +70,14 @@ func (p *Plan) AddStorm(s *Storm, end time.Duration) {
 	d.drawCharacter()
 	if len(s.Roles) > 0 && p.world.Rand("failover storm", now.String()).Bool(1./3) {
 		d.drawFailovers()
+	} else if d.mayMaintain() && p.world.Rand("maintenance storm", now.String()).Bool(1./3) {
+		d.drawMaintenance()
 	} else if p.world.Rand("compound storm", now.String()).Bool(0.5) {
 		d.drawCompound()
 	}
 	p.watch().storm = d
 	d.interruptLater()
-	if d.isFailover() {
+	if d.isFailover() || d.isMaintenance() {
 		return
 	}
 	if len(d.interruptions) == 0 || d.rand.Bool(0.5) {

@@ -13,7 +13,7 @@ import (
 var rareFrom = map[string]uint64{
 	"restart-forgets-lease": 1798223641, "syncs-again": 1798223488, "snapshot-loss-unreported": 1798223528,
 	"counts-old-heartbeats": 1798223533, "transfer-keeps-lease": 1798223470, "lease-on-wall-clock": 1798224085,
-	"lease-until-deposed": 1798223447, "joins-pending-round": 1798223491,
+	"lease-until-deposed": 1798223447, "joins-pending-round": 1798223491, "replaces-one-of-two": 1798242430,
 }
 
 // TestStormFindsEveryMutant searches without the knobs that the mutants declare. A sample has the first two mutants.
@@ -35,9 +35,6 @@ func TestStormFindsEveryMutant(t *testing.T) {
 	}
 	for i := range effort.Of(2, len(bare.Mutants)) {
 		m := &bare.Mutants[i]
-		if m.Name == "replaces-one-of-two" {
-			continue // a known miss: see docs/track-record.md
-		}
 		m.Knobs = nil
 		first := max(rareFrom[m.Name], 1)
 		seed := first
