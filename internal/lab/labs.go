@@ -80,7 +80,7 @@ var quorum = &Lab{
 		},
 		{
 			Name: "races", Points: 30, Shows: "All clients use one key, while half of the messages get lost.",
-			clients: "clients: 6, every: 60ms, keys: 1, reads: 0.7, timeout: 2s", run: "4s", objective: "failed < 25%",
+			clients: "clients: 6, every: 60ms, keys: 1, reads: 0.9, timeout: 2s", run: "4s", objective: "failed < 25%",
 			faults: []string{"at 0s for 4s: loss 50% all <-> all"},
 		},
 		{
