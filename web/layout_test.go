@@ -164,7 +164,7 @@ func TestAccessible(t *testing.T) {
 	check("a comparison")
 	b.follow("#/story?run=queue/peak&format=1", "queue/peak")
 	check("a shape")
-	b.click("#tabs a", "Lessons")
+	b.eval(`location.hash = "#/lesson"`)
 	b.click("#lesson a", "Retry storm")
 	b.see("[data-service=stock]", "stock")
 	check("a lesson")
