@@ -86,7 +86,7 @@ func (p *person) tell(cmd tea.Cmd) {
 // wait lets the run, and whatever else goes on, come to its end.
 func (p *person) wait() *person {
 	p.t.Helper()
-	for range 10_000 {
+	for range 200_000 { // only a run that hangs takes that long
 		p.send(tui.Frame(0))
 		if !p.m.Recording() {
 			p.send(tui.Frame(0)) // the run can have ended after the last frame

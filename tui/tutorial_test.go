@@ -25,6 +25,9 @@ var block = regexp.MustCompile("(?ms)^```(keys|screen)\n(.*?)^```\n")
 // with those that are seen; -update writes them anew. At its end it runs the Go test that
 // was saved on the way.
 func TestTutorial(t *testing.T) {
+	if testing.Short() {
+		t.Skip("with the race detector, its runs of app/shop take minutes")
+	}
 	path, err := filepath.Abs(tutorial)
 	if err != nil {
 		t.Fatal(err)
