@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -22,7 +21,6 @@ import (
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/template"
 	"github.com/compose-spec/compose-go/v2/types"
-	"github.com/sirupsen/logrus"
 
 	"github.com/orrery-sim/orrery/internal/textfile"
 	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
@@ -36,9 +34,7 @@ func Load(paths ...string) (*Project, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The library warns of obsolete fields there, in a format of its own.
-	defer logrus.SetOutput(logrus.StandardLogger().Out)
-	logrus.SetOutput(io.Discard)
+	defer muteLibrary()()
 	p := &Project{}
 	loaded, err := loader.LoadWithContext(context.Background(), details, func(o *loader.Options) {
 		o.SetProjectName(cmp.Or(loader.NormalizeProjectName(filepath.Base(details.WorkingDir)), "project"), false)
@@ -109,11 +105,7 @@ func isEnvFile(path string) bool { return !textfile.IsYAML(path) }
 
 // substitute notes the variables that have neither a value nor a default.
 func (p *Project) substitute(text string, lookup template.Mapping) (string, error) {
-	for name, v := range template.ExtractVariables(map[string]any{"": text}, nil) {
-		if _, ok := lookup(name); !ok && v.DefaultValue == "" && v.PresenceValue == "" && !strings.Contains(text, name+":-") {
-			p.Unset = append(p.Unset, name)
-		}
-	}
+	p.Unset = append(p.Unset, unsetIn(text, lookup)...)
 	return template.SubstituteWithOptions(text, lookup, template.WithoutLogging)
 }
 
@@ -200,21 +192,7 @@ func (s *Service) readCommand(c *types.ServiceConfig, built *stage) {
 }
 
 func (s *Service) readNames(project *types.Project, c *types.ServiceConfig) {
-	s.Hosts = []string{c.ContainerName, c.Hostname}
-	for _, network := range c.Networks {
-		if network != nil {
-			s.Hosts = append(s.Hosts, network.Aliases...)
-		}
-	}
-	for _, other := range project.Services {
-		for _, link := range other.Links {
-			if to, alias, _ := strings.Cut(link, ":"); to == s.Name {
-				s.Hosts = append(s.Hosts, alias)
-			}
-		}
-	}
-	slices.Sort(s.Hosts)
-	s.Hosts = slices.DeleteFunc(slices.Compact(s.Hosts), func(name string) bool { return name == "" || name == s.Name })
+	s.Hosts = hostsOf(project, c)
 	for field, given := range map[string]bool{
 		"network_mode": c.NetworkMode != "" && c.NetworkMode != "bridge", "extra_hosts": len(c.ExtraHosts) > 0,
 		"volumes_from": len(c.VolumesFrom) > 0, "hooks": len(c.PreStart)+len(c.PostStart)+len(c.PreStop) > 0,

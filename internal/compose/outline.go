@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"path/filepath"
@@ -19,7 +18,6 @@ import (
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/template"
 	"github.com/compose-spec/compose-go/v2/types"
-	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/textfile"
@@ -98,8 +96,7 @@ func ReadOutline(files fs.FS, onMachine bool, documents []Document) (*Outline, e
 
 // load also returns the merged fields of each service.
 func (o *Outline) load(details types.ConfigDetails, onMachine bool) (*types.Project, map[string]any, error) {
-	defer logrus.SetOutput(logrus.StandardLogger().Out)
-	logrus.SetOutput(io.Discard)
+	defer muteLibrary()()
 	options := []func(*loader.Options){func(l *loader.Options) {
 		l.SetProjectName("project", true)
 		l.Interpolate.Substitute = o.substitute
@@ -126,11 +123,7 @@ func (o *Outline) load(details types.ConfigDetails, onMachine bool) (*types.Proj
 
 // substitute takes a required variable without a value for empty, because a model needs no passwords.
 func (o *Outline) substitute(text string, lookup template.Mapping) (string, error) {
-	for name, v := range template.ExtractVariables(map[string]any{"": text}, nil) {
-		if _, ok := lookup(name); !ok && v.DefaultValue == "" && v.PresenceValue == "" && !strings.Contains(text, name+":-") {
-			o.Unset = append(o.Unset, name)
-		}
-	}
+	o.Unset = append(o.Unset, unsetIn(text, lookup)...)
 	result, err := template.SubstituteWithOptions(text, lookup, template.WithoutLogging)
 	if missing := new(template.MissingRequiredError); errors.As(err, &missing) {
 		return "", nil
@@ -232,25 +225,6 @@ func sketch(project *types.Project, name string) *Sketch {
 		s.IsJob = s.IsJob || other.DependsOn[name].Condition == Completed
 	}
 	return s
-}
-
-// hostsOf returns the further names of a service.
-func hostsOf(project *types.Project, c *types.ServiceConfig) []string {
-	hosts := []string{c.ContainerName, c.Hostname}
-	for _, network := range c.Networks {
-		if network != nil {
-			hosts = append(hosts, network.Aliases...)
-		}
-	}
-	for _, other := range project.Services {
-		for _, link := range other.Links {
-			if to, alias, _ := strings.Cut(link, ":"); to == c.Name {
-				hosts = append(hosts, alias)
-			}
-		}
-	}
-	slices.Sort(hosts)
-	return slices.DeleteFunc(slices.Compact(hosts), func(name string) bool { return name == "" || name == c.Name })
 }
 
 // addFields notes the fields of the merged service, and those that [forOutline] has taken out.
