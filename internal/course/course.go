@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 
@@ -48,18 +49,26 @@ type Course struct {
 // New returns the course. It has no chapters if the catalog has none of the built-in systems.
 func New(systems scenarios.Catalog) *Course {
 	c := &Course{systems: systems}
-	names, _ := fs.Glob(files, "chapters/*.yaml") // the pattern is valid
-	for _, name := range names {
-		ch, err := readChapter(name)
-		if err != nil {
-			panic(fmt.Sprintf("course: %s: %v", name, err)) // tests read all of them
-		}
+	for _, ch := range allChapters() {
 		if _, err := c.parse(ch.Break.Scenario); err == nil {
 			c.chapters = append(c.chapters, ch)
 		}
 	}
 	return c
 }
+
+// allChapters reads the files once. All courses share the chapters, and none changes them.
+var allChapters = sync.OnceValue(func() (all []*chapter) {
+	names, _ := fs.Glob(files, "chapters/*.yaml") // the pattern is valid
+	for _, name := range names {
+		ch, err := readChapter(name)
+		if err != nil {
+			panic(fmt.Sprintf("course: %s: %v", name, err)) // tests read all of them
+		}
+		all = append(all, ch)
+	}
+	return all
+})
 
 func readChapter(name string) (*chapter, error) {
 	text, err := files.ReadFile(name)

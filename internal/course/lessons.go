@@ -3,33 +3,20 @@ package course
 import (
 	"crypto/sha256"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-var abouts = sync.OnceValue(func() map[string]string {
-	all := map[string]string{}
-	names, _ := fs.Glob(files, "chapters/*.yaml") // the pattern is valid
-	for _, name := range names {
-		ch, err := readChapter(name)
-		if err != nil {
-			panic(fmt.Sprintf("course: %s: %v", name, err)) // tests read all of them
-		}
-		for _, l := range ch.Lessons {
-			all[l.Run] = l.About
-		}
-	}
-	return all
-})
-
 // About returns a sentence that names the subject of a scenario's lesson. For a lesson outside of the course, it is the first question.
 func About(s *scenarios.Scenario) string {
-	if about := abouts()[s.FullName()]; about != "" && s.File == "" {
-		return about
+	for _, ch := range allChapters() {
+		for _, l := range ch.Lessons {
+			if s.File == "" && l.Run == s.FullName() && l.About != "" {
+				return l.About
+			}
+		}
 	}
 	return s.Lesson.Steps[0].Ask
 }
