@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/local"
 )
 
 // Progress has the keys of what a learner has done.
@@ -49,7 +50,7 @@ func ReadProgress(path string) (Progress, error) {
 	return f.Done, nil
 }
 
-// AddProgress adds keys to a file. It keeps those that another terminal has added meanwhile.
+// AddProgress adds keys to a file. It reads the file first, because another terminal may have added keys, too.
 func AddProgress(path string, keys ...string) error {
 	done, err := ReadProgress(path)
 	if err != nil {
@@ -57,15 +58,5 @@ func AddProgress(path string, keys ...string) error {
 	}
 	done = append(done, keys...)
 	slices.Sort(done)
-	text, err := json.MarshalIndent(progressFile{format.Progress.Number, slices.Compact(done)}, "", "  ")
-	if err != nil {
-		return err
-	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	if err := os.WriteFile(path+".new", append(text, '\n'), 0o644); err != nil {
-		return err
-	}
-	return os.Rename(path+".new", path)
+	return local.ReplaceJSON(path, progressFile{format.Progress.Number, slices.Compact(done)})
 }

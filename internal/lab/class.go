@@ -14,6 +14,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/format"
 	"github.com/orrery-sim/orrery/internal/identity"
+	"github.com/orrery-sim/orrery/internal/local"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -78,7 +79,7 @@ func (c *Class) Grade(ctx context.Context) error {
 		})
 	}
 	wg.Wait()
-	if err := replaceFile(filepath.Join(c.Results, Sheet), c.Lab.sheet(marks)); err != nil || ctx.Err() != nil {
+	if err := local.ReplaceFile(filepath.Join(c.Results, Sheet), c.Lab.sheet(marks)); err != nil || ctx.Err() != nil {
 		return errors.Join(err, ctx.Err())
 	}
 	return errors.Join(errs...)
@@ -101,7 +102,7 @@ func (c *Class) firstSeed() (uint64, error) {
 		if entries, _ := os.ReadDir(c.Results); len(entries) > 0 { // writing reports other errors
 			return 0, fmt.Errorf("%s has other files\nhint: name a new folder with --output", c.Results)
 		}
-		return s.FirstSeed, replaceJSON(path, s)
+		return s.FirstSeed, local.ReplaceJSON(path, s)
 	}
 	if err == nil {
 		err = json.Unmarshal(text, &s)
@@ -144,9 +145,9 @@ func (c *Class) mark(ctx context.Context, s *submission, seed uint64) (m *Mark, 
 		m.Page = filepath.ToSlash(filepath.Join("students", s.student, m.Page))
 	}
 	if m.Problem != "" {
-		err = replaceFile(filepath.Join(folder, feedbackFile), []byte("No points: "+m.Problem+"\n"))
+		err = local.ReplaceFile(filepath.Join(folder, feedbackFile), []byte("No points: "+m.Problem+"\n"))
 	}
-	return m, false, errors.Join(err, replaceJSON(path, m))
+	return m, false, errors.Join(err, local.ReplaceJSON(path, m))
 }
 
 func (c *Class) run(ctx context.Context, s *submission, t Task) (m *Mark, err error) {
@@ -169,23 +170,4 @@ func (c *Class) run(ctx context.Context, s *submission, t Task) (m *Mark, err er
 		return nil, fmt.Errorf("%s was not graded: %w", s.student, err)
 	}
 	return m, nil
-}
-
-func replaceJSON(path string, value any) error {
-	text, err := json.MarshalIndent(value, "", "  ")
-	if err != nil {
-		return err
-	}
-	return replaceFile(path, append(text, '\n'))
-}
-
-// replaceFile writes a file whole or not at all.
-func replaceFile(path string, content []byte) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	if err := os.WriteFile(path+".new", content, 0o644); err != nil {
-		return err
-	}
-	return os.Rename(path+".new", path)
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/local"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/web"
 )
@@ -58,7 +59,7 @@ func (t Task) Do(ctx context.Context, systems scenarios.Catalog) (*Mark, error) 
 		const ways = "Watch it: open %s, or copy %s into the folder of your solution and run orrery tui %[2]s\n"
 		fmt.Fprintf(&feedback, ways, pageFile, ScenarioFile)
 	}
-	return m, replaceFile(filepath.Join(t.Results, feedbackFile), feedback.Bytes())
+	return m, local.ReplaceFile(filepath.Join(t.Results, feedbackFile), feedback.Bytes())
 }
 
 // Line returns a line with the points and the reason.
@@ -96,7 +97,7 @@ func (f *Failure) Save(dir string) error {
 			s.Described[i].Value = &here
 		}
 	}
-	return replaceFile(filepath.Join(dir, ScenarioFile), s.YAML())
+	return local.ReplaceFile(filepath.Join(dir, ScenarioFile), s.YAML())
 }
 
 func (f *Failure) writePage(path string) error {
@@ -109,7 +110,7 @@ func (f *Failure) writePage(path string) error {
 	if err := run.WriteRun(&page, f.Scenario); err != nil {
 		return err
 	}
-	return replaceFile(path, page.Bytes())
+	return local.ReplaceFile(path, page.Bytes())
 }
 
 // InProcess does a task in a new process of this program, so that a submission costs no memory afterwards, and can be

@@ -1,5 +1,5 @@
-// Package local knows the real machine on which Orrery runs: its free memory, and how long a build takes. Nothing of it
-// may reach a run.
+// Package local knows the real machine on which Orrery runs: its free memory, how long a build takes, and how to replace
+// a file. Nothing of it may reach a run.
 package local
 
 import (
