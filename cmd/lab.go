@@ -29,8 +29,8 @@ func (p program) labCommand() *cobra.Command {
 lab into a new folder. --test runs the tests of the solution in a folder, and explains the smallest failure.
 
 --grade tests a folder that has a folder for each student, on seeds that nobody knows. It writes a CSV
-file, and for each student the feedback and a page that replays the smallest failure. Started again, it
-grades only what is missing or has changed.`,
+file, and for each student the feedback and a page that replays the smallest failure. A second run keeps
+the test results of unchanged submissions.`,
 		Example: p.examples(
 			example{"lab calls", "begin the first lab in the folder calls"},
 			example{"lab --test", "test the solution in this folder"},

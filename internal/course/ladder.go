@@ -67,7 +67,8 @@ func isVariant(h []Bar) bool {
 	return true
 }
 
-// moved returns the history with an operation at the next free time in a direction, or nil if there is none.
+// moved returns a copy of the history in which operation i has moved to the nearest free slot: earlier if by is -1, and later
+// if it is 1. It returns nil if no slot is free.
 func moved(h []Bar, i, by int) []Bar {
 	h = slices.Clone(h)
 	for range lateSlot {

@@ -100,7 +100,7 @@ func (m *model) canOrder(rest []Bar, written []string) bool {
 	return len(rest) == 0
 }
 
-// witness returns operations that break the model together, none of which can be left out, or nil if the model allows the history.
+// witness returns a minimal set of operations that violates the model. It returns nil if the model allows the history.
 func (m *model) witness(h []Bar) []Bar {
 	if m.allows(h) {
 		return nil
