@@ -84,10 +84,7 @@ func (d *draft) autoscaler(o *object, n *yaml.Node) error {
 // scale adds the settings of an autoscaler, or returns why the unit, which can be nil, gets none.
 func (d *draft) scale(u *unit, s *autoscalerSpec, metrics []metric) (why string) {
 	const mostReplicas = 1000
-	least := 1
-	if s.Least != nil {
-		least = *s.Least
-	}
+	least := valueOr(s.Least, 1)
 	switch {
 	case u == nil:
 		return "its target is not in the model"
@@ -167,9 +164,7 @@ func (r *scalingRules) scaling(usual []podspec.Policy) (s podspec.Scaling, ok bo
 }
 
 type budgetSpec struct {
-	Selector struct {
-		Labels map[string]string `yaml:"matchLabels"`
-	}
+	Selector       selector
 	MinAvailable   yaml.Node `yaml:"minAvailable"`
 	MaxUnavailable yaml.Node `yaml:"maxUnavailable"`
 }

@@ -76,16 +76,10 @@ func (d *draft) extension(o *object, n *yaml.Node, group string) error {
 	return nil
 }
 
-// readSpec decodes the spec of an object. It reports the fields that the reader lacks, and the annotations that it does
-// not name.
+// readSpec is like [specOf], and also reports all annotations except the given ones.
 func readSpec[Spec any](d *draft, o *object, n *yaml.Node, annotations ...string) (*Spec, error) {
-	var whole struct {
-		APIVersion             noEffect `yaml:"apiVersion"`
-		Kind, Metadata, Status noEffect
-		Spec                   Spec
-	}
 	d.omitAnnotations(yamlfile.Field(n, "metadata"), annotations...)
-	return &whole.Spec, d.decode(n, &whole, o.Kind)
+	return specOf[Spec](d, n, o.Kind)
 }
 
 // bookkeeping matches the annotations that only describe an object, or make tools watch it.

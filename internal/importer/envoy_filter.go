@@ -186,10 +186,7 @@ func (d *draft) applyFilters(filters []httpFilter, r *envoyRoute) {
 
 // localLimit adds a token bucket. By default, it is neither enabled nor enforced (local_rate_limit.proto).
 func (d *draft) localLimit(f *httpFilter, w *way) {
-	b, fill := &f.Bucket, 1
-	if b.Fill != nil {
-		fill = *b.Fill
-	}
+	b, fill := &f.Bucket, valueOr(f.Bucket.Fill, 1)
 	switch {
 	case b.Most <= 0 || b.Time <= 0:
 	case f.Enabled.partOr(0) < 1 || f.Enforced.partOr(0) < 1:

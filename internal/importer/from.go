@@ -283,8 +283,8 @@ func (d *draft) readWith(path string, read func() error) error {
 	d.file = printable(filepath.Base(path))
 	before := len(d.units) + len(d.later) + len(d.environments)
 	err := read()
-	if len(d.units)+len(d.later)+len(d.environments) > before && !slices.Contains(d.sources, d.file) {
-		d.sources = append(d.sources, d.file)
+	if len(d.units)+len(d.later)+len(d.environments) > before {
+		d.source(d.file)
 	}
 	if placed := new(textfile.Error); err != nil && !errors.As(err, &placed) {
 		return fmt.Errorf("%s%w", path, err)
