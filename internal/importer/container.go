@@ -270,12 +270,12 @@ func (d *draft) mount(u *unit, name string) {
 	if name == "" || u.is != "" {
 		return
 	}
-	i := slices.IndexFunc(d.configMaps, func(m configMap) bool { return m.name == name && sameNamespace(m.namespace, u.namespace) })
-	if i < 0 {
+	m := d.findConfigMap(name, u.namespace)
+	if m == nil {
 		d.left = append(d.left, printable("the files of the ConfigMap "+name+" that "+u.name+" mounts, which no file has"))
 		return
 	}
-	m, first := &d.configMaps[i], len(u.addresses)
+	first := len(u.addresses)
 	for _, key := range slices.Sorted(maps.Keys(m.data)) {
 		u.findAddresses("", m.data[key], address{why: "a mounted ConfigMap"})
 	}

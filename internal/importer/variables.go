@@ -29,6 +29,15 @@ func (d *draft) readConfigMap(o *object, n *yaml.Node) error {
 	return nil
 }
 
+// findConfigMap returns the ConfigMap with a name in a namespace, or nil.
+func (d *draft) findConfigMap(name, namespace string) *configMap {
+	i := slices.IndexFunc(d.configMaps, func(m configMap) bool { return m.name == name && sameNamespace(m.namespace, namespace) })
+	if i < 0 {
+		return nil
+	}
+	return &d.configMaps[i]
+}
+
 // omitUnusedConfigMaps reports the ConfigMaps from which no container takes variables.
 func (d *draft) omitUnusedConfigMaps() {
 	for _, m := range d.configMaps {
@@ -41,10 +50,9 @@ func (d *draft) omitUnusedConfigMaps() {
 // environmentOf reads the variables and arguments of a container, once all ConfigMaps are known.
 func (d *draft) environmentOf(u *unit, c *container) {
 	dataOf := func(name string) map[string]string {
-		i := slices.IndexFunc(d.configMaps, func(m configMap) bool { return m.name == name && sameNamespace(m.namespace, u.namespace) })
-		if i >= 0 {
-			d.configMaps[i].used = true
-			return d.configMaps[i].data
+		if m := d.findConfigMap(name, u.namespace); m != nil {
+			m.used = true
+			return m.data
 		}
 		if line := printable("the variables of the ConfigMap " + name + ", which no file has"); !slices.Contains(d.left, line) {
 			d.left = append(d.left, line)
