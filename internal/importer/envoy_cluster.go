@@ -138,7 +138,8 @@ func (d *draft) place(c *cluster, from *unit) {
 		d.leave(c.line, "whether Envoy sees one address of %s, or each replica as it does here", c.Name)
 	}
 	c.setEach("weights", weightTexts(c.weights), "1", "0 has a lower priority")
-	switch balance := balancers[strings.ToUpper(c.Policy)]; {
+	balance := balancers[strings.ToUpper(c.Policy)]
+	switch {
 	case balance == "hash":
 		c.set("balance", "random", "a hash needs a route with hash_policy")
 	case balance != "":
@@ -146,7 +147,7 @@ func (d *draft) place(c *cluster, from *unit) {
 	case c.Policy != "":
 		d.leave(c.line, "lb_policy %s", c.Policy)
 	}
-	if balance := balancers[strings.ToUpper(c.Policy)]; (balance == "hash" || balance == "random") && slices.Max(append(c.weights, 1)) > 1 {
+	if (balance == "hash" || balance == "random") && slices.Max(append(c.weights, 1)) > 1 {
 		d.leave(c.line, "the weights of %s with %s", c.Name, c.Policy)
 	}
 	if c.Connect > 0 {

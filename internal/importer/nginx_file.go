@@ -252,6 +252,8 @@ func (in *includer) include(x *directive, path string, above []string) ([]*direc
 // installed matches the folders in which packages and images keep the configuration.
 var installed = regexp.MustCompile(`^/(etc|usr/local|usr/local/etc|usr/local/openresty|opt/bitnami|opt/homebrew/etc)/nginx/(conf/)?`)
 
+var wildcard = regexp.MustCompile(`[*?[]`)
+
 // find returns the files of an include. A path below /etc/nginx means the folder of the configuration, not this machine's.
 func (in *includer) find(pattern string) (paths []string) {
 	pattern, folders := installed.ReplaceAllString(pattern, ""), in.folders
@@ -259,7 +261,7 @@ func (in *includer) find(pattern string) (paths []string) {
 		folders = []string{""}
 	}
 	for _, folder := range folders {
-		folder = regexp.MustCompile(`[*?[]`).ReplaceAllString(folder, "[$0]")
+		folder = wildcard.ReplaceAllString(folder, "[$0]")
 		matches, _ := fs.Glob(in.disk, filepath.ToSlash(filepath.Join(folder, pattern))) // a bad pattern finds no file
 		for _, path := range matches {
 			isHidden := strings.HasPrefix(filepath.Base(path), ".") && !strings.HasPrefix(filepath.Base(pattern), ".")
