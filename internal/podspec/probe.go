@@ -2,6 +2,7 @@ package podspec
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -47,10 +48,8 @@ func (p *Probe) UnmarshalText(text []byte) error {
 		}
 		words = words[1:]
 	}
-	for ; ok && len(words) > 0; words = words[2:] {
-		if ok = len(words) >= 2 && p.set(words[0], words[1]); !ok {
-			break
-		}
+	for pair := range slices.Chunk(words, 2) {
+		ok = ok && len(pair) == 2 && p.set(pair[0], pair[1])
 	}
 	if !ok {
 		return fmt.Errorf("%q, expected none, or a probe such as: http after 20s every 10s timeout 1s failures 3 successes 1", text)
