@@ -18,7 +18,7 @@ import (
 	"github.com/orrery-sim/orrery/internal/textfile"
 )
 
-// directive is one of nginx: its name, its arguments, and what is in its braces.
+// directive is a directive of nginx: its name, its arguments, and what is in its braces.
 type directive struct {
 	name  string
 	args  []string
@@ -199,7 +199,7 @@ type includer struct {
 	count   int      // of directives
 }
 
-// expand replaces the includes in a list. One that finds no file stays. Above are the files that have led here.
+// expand replaces the includes in a list, except if they find no file. The parameter above lists the including files.
 func (in *includer) expand(list []*directive, above []string) (result []*directive, err error) {
 	for _, x := range list {
 		if in.count++; in.count > mostDirectives {

@@ -21,7 +21,7 @@ var reserved = []string{LabelService, LabelNamespace, LabelMachine, LabelHostnam
 // Label is a label of all pods of a service.
 type Label struct{ Name, Value string }
 
-// The syntax is that of Kubernetes, without its limits of length (apimachinery, pkg/util/validation).
+// These follow Kubernetes' syntax, without its length limits (apimachinery, pkg/util/validation).
 var (
 	isLabelName  = regexp.MustCompile(`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-\w.]*[A-Za-z0-9])?$`)
 	isLabelValue = regexp.MustCompile(`^[A-Za-z0-9]([-\w.]*[A-Za-z0-9])?$`)

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// Scaling is the behavior of a HorizontalPodAutoscaler in one direction. The zero value is that of the cluster.
+// Scaling is the behavior of a HorizontalPodAutoscaler in one direction. The zero value uses the cluster's defaults.
 type Scaling struct {
 	Never    bool
 	Policies []Policy
 	All      bool           // a change must keep to all policies (selectPolicy Min), not just to one
-	Window   *time.Duration // of the stabilization; nil: 0s upwards, and that of the cluster downwards
+	Window   *time.Duration // of the stabilization; nil: 0s upwards, and the cluster's window downwards
 }
 
 // Policy limits the change of the replicas.
@@ -36,8 +36,8 @@ const (
 // IsStated reports whether the service has rules of its own.
 func (s Scaling) IsStated() bool { return s.Never || s.Policies != nil }
 
-// Bound returns the number of replicas that the policy allows, upwards or downwards from those at the beginning of its
-// period. A share is rounded away from them, so that a change is always possible (calculateScaleUpLimitWithScalingRules in
+// Bound returns the highest or lowest number of replicas that the policy allows, if its period began with start replicas.
+// A percentage is rounded up, so that a change is always possible (calculateScaleUpLimitWithScalingRules in
 // pkg/controller/podautoscaler/horizontal.go).
 func (p Policy) Bound(start int, up bool) int {
 	change := p.N

@@ -13,7 +13,7 @@ import (
 type peer struct {
 	fails    int
 	accessed time.Duration // the last failure
-	checked  time.Duration // that, or a later request which tests the server
+	checked  time.Duration // the last failure, or a later request that tests the server
 	penalty  int           // is taken from its weight, and shrinks with each choice
 }
 

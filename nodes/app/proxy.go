@@ -73,7 +73,7 @@ var envoyDefaults = with(noPolicies, scenarios.Values{
 	"eject-on": envoy5xx, "eject-for": "30s", "eject-every": "10s", "eject-most": "10%", "eject-one": "false",
 })
 
-// with returns some values, and others that replace them.
+// with fills the gaps in own from base, and returns own.
 func with(base, own scenarios.Values) scenarios.Values {
 	for name, value := range base { // order-free: each name by itself
 		if own[name] == "" {
@@ -83,7 +83,7 @@ func with(base, own scenarios.Values) scenarios.Values {
 	return own
 }
 
-// never is the timeout 0s.
+// never replaces a timeout of 0s, which means no limit.
 const never = 10_000 * time.Hour
 
 // becomeProxy adapts a new caller to the habits of its proxy that are not settings.

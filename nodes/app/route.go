@@ -141,7 +141,7 @@ func (on *route) knob(q *request, k scenarios.Knob) scenarios.Knob {
 	}
 }
 
-// values adds the settings of the route to others. They are those of a run with these knobs, or of the file.
+// values adds the route's settings to others. It takes them from the knobs of a run, or from the file if run is nil.
 func (on *route) values(others, run scenarios.Values) scenarios.Values {
 	for _, k := range routeKnobs[on.action] {
 		value := on.settings[k.Name]
@@ -155,8 +155,8 @@ func (on *route) values(others, run scenarios.Values) scenarios.Values {
 	return others
 }
 
-// calledWith returns the settings for the calls to a service. The first that is given counts: that of the route,
-// of the service, of the caller's proxy, or of the field defaults. The route and the knobs of the run can be nil.
+// calledWith returns the settings for the calls to a service. Each comes from the route, else from the service,
+// else from the caller's proxy, else from the field defaults. The route and the knobs of the run can be nil.
 func (a *app) calledWith(s *service, by proxy, on *route, run scenarios.Values) settings {
 	values := a.valuesFor(s, by, run)
 	if on != nil {

@@ -147,7 +147,7 @@ func (a *autoscaler) limit(now time.Duration, replicas, wanted int) int {
 	return replicas + sign*min(step, sign*(wanted-replicas))
 }
 
-// Apply sets the replicas of a deployment back to those at the beginning, as kubectl apply does with a manifest that has them.
+// Apply sets the replicas of a deployment back to their initial number, as kubectl apply does if the manifest has replicas.
 func (k *Cluster) Apply(deployment string) {
 	for _, d := range k.deployments {
 		if d.Name == deployment {

@@ -23,7 +23,7 @@ func (k *Cluster) add(d *Deployment, pod *Pod) *sim.Node {
 	return n
 }
 
-// run is the container of a pod. Those that exist at the beginning of a run have long been running.
+// run is the container of a pod. The initial pods count as started long ago.
 func (d *Deployment) run(p *sim.Proc, pod *Pod) {
 	if requests, _ := d.Spec.Requests(); requests < 0 || d.isBroken(pod) {
 		p.Node().Kill()
@@ -51,7 +51,7 @@ func (d *Deployment) limit(n *sim.Node) {
 	}
 }
 
-// label gives the node of a pod its labels. One with a stable name can get another machine and revision.
+// label gives the node of a pod its labels. A pod with a stable name can get another machine and revision.
 func (d *Deployment) label(n *sim.Node, pod *Pod) {
 	n.SetLabel(podspec.LabelService, d.Name)
 	n.SetLabel("app", d.Name)

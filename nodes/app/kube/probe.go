@@ -133,7 +133,7 @@ func (c *container) notice() {
 	c.probeReadinessNow()
 }
 
-// probeReadinessNow does not wait for the period, as UpdatePodStatus in prober_manager.go does not.
+// probeReadinessNow triggers the readiness probe before its period is over, like UpdatePodStatus in prober_manager.go.
 func (c *container) probeReadinessNow() {
 	if c.readiness != nil {
 		c.readiness.trigger.TrySend(struct{}{})
