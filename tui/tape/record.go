@@ -32,7 +32,7 @@ func (t *Tape) Again(s *scenarios.Scenario, o scenarios.Options, upTo uint64) (*
 func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, upTo uint64) (*Tape, error) {
 	t := &Tape{scenario: s, options: o, budget: budget, done: make(chan struct{})}
 	rec := &recorder{tape: t}
-	ro := record.Options{Events: budget, Replay: t.replay, Instant: rec.instant}
+	ro := record.Options{Events: budget, Replay: scene.Replay(s, o), Instant: rec.instant}
 	if base != nil {
 		base.mu.Lock()
 		ro.Base, ro.Equal = base.Run, upTo
@@ -56,16 +56,6 @@ func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, u
 	t.scene.Store(&scene.Scene{Every: scene.Round(0), End: t.length})
 	go rec.execute(run)
 	return t, nil
-}
-
-// replay starts the run again.
-func (t *Tape) replay() (w *sim.World, end func(), err error) {
-	run, err := scenarios.NewRun(t.scenario, t.options)
-	if err != nil {
-		return nil, nil, err
-	}
-	run.Start()
-	return run.World, run.Close, nil
 }
 
 // recorder adds to a tape what the scenario knows. It lives in the goroutine of the run.
