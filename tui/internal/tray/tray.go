@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/tui/draw"
@@ -41,7 +42,12 @@ func active(p screen.Player) *play.Session {
 // Pending returns the messages that are pending at a moment of the active run.
 func Pending(p screen.Player, at time.Duration) []scene.Pending {
 	run := active(p)
-	return scene.Tray(run.Tape().Run, slices.Concat(run.Script().Base().Faults, run.Script().Acts), at)
+	return scene.Tray(run.Tape().Run, schedule(run.Script()), at)
+}
+
+// schedule returns the faults of a script's scenario, and the faults added by hand.
+func schedule(script play.Script) faults.Schedule {
+	return slices.Concat(script.Base().Faults, script.Acts)
 }
 
 // Help says what each move does.
@@ -59,7 +65,7 @@ func Make(p screen.Player, at time.Duration, move scene.Move, m scene.Pending) {
 		return
 	}
 	script := run.Script()
-	f, err := scene.Intervene(run.Tape().Run, slices.Concat(script.Base().Faults, script.Acts), at, move, m.ID)
+	f, err := scene.Intervene(run.Tape().Run, schedule(script), at, move, m.ID)
 	if err == nil {
 		script, err = script.Do(f.At, f.Step.String())
 	}
