@@ -32,7 +32,7 @@ type source struct {
 	path     string
 	text     []byte // as it was read last
 	load     func(text []byte) (*scenarios.Scenario, error)
-	mistakes []scene.Mistake // in the text; the run is then that of an earlier one
+	mistakes []scene.Mistake // in the text; the last good run then stays
 	reading  bool
 }
 

@@ -11,8 +11,8 @@ import (
 	"github.com/orrery-sim/orrery/tui/screen"
 )
 
-// settings lists the settings of the open scenario, to change them: all with the seed and the mutant, or those of
-// one service. The one that probably matters most comes first, then those that the scenario sets.
+// settings offers to change the settings of one service, or else all settings with the seed and the mutant.
+// The setting that probably matters most comes first, then the stated ones.
 func (m *Model) settings(service string) {
 	script := m.run().Script()
 	all, err := scene.Settings(script.Base(), script.Options())

@@ -173,7 +173,7 @@ type thumbnail struct {
 	Marks []shape.Mark `json:"marks"`
 }
 
-// addThumbnails gives each system that publishes shapes a picture: that of its first scenario with a fault, during that fault.
+// addThumbnails gives a picture to each system that publishes shapes. It shows the first scenario with a fault, during that fault.
 // The page draws a plain one for the others, and if that scenario has an error.
 func (c *Catalog) addThumbnails(list []*scenarios.Scenario) {
 	for i := range c.Systems {

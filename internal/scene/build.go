@@ -206,7 +206,7 @@ func (s *Scene) CallsDuring(caller, callee string, from, to time.Duration) Numbe
 }
 
 // Requests returns samples of the calls to a service or a replica, or of the requests of [Users]. They ended in the
-// intervals that overlap a period. Those that failed come first, then the slowest.
+// intervals that overlap a period. Failed ones come first, then the slowest.
 func (s *Scene) Requests(name string, from, to time.Duration) []Request {
 	var failed, slowest []Request
 	for _, in := range s.between(from, to) {

@@ -33,7 +33,7 @@ type Scene struct {
 	subjects  map[string]subject // by the name of a service or a replica
 }
 
-// Clients are the requests of all clients. Queue is the longest queue of any node, and CPU is that of all servers.
+// Clients are the requests of all clients. Queue is the longest queue of any node, and CPU covers all servers.
 type Clients struct {
 	Offered []int `json:"offered"` // requests that began
 	Series
@@ -167,7 +167,7 @@ type Request struct {
 	Retry bool          `json:"retry,omitempty"`
 }
 
-// Health is a judgement of [Numbers], for a colour. It is no verdict: only checks give those.
+// Health is a judgement of [Numbers], for a colour. Only checks give verdicts.
 type Health string
 
 // The grades of health.

@@ -87,7 +87,7 @@ func TraceOf(ctx context.Context, rec *record.Run, event uint64) (*Trace, error)
 	return t, nil
 }
 
-// childrenOf returns the spans by their parents. Those whose parent is missing belong to the root.
+// childrenOf returns the spans by their parents. A span whose parent is missing belongs to the root.
 func childrenOf(spans []*record.Span, root uint64) map[uint64][]*record.Span {
 	known := map[uint64]bool{}
 	for _, s := range spans {

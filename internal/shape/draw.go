@@ -70,8 +70,8 @@ func body(shape picture.Shape, m *Moment, size Size) *sheet {
 	return s
 }
 
-// others lists the servers that are not drawn yet in some rows, those in trouble first if not all fit. It reports whether
-// all fit.
+// others fills some rows with the servers that are not drawn yet, and reports whether all fit. If not, servers in trouble
+// come first.
 func (s *sheet) others(top, rows int) bool {
 	drawn := map[string]bool{}
 	for _, m := range s.marks {
@@ -116,7 +116,7 @@ func flowRows(columns int, names []string) (rows int) {
 	return rows
 }
 
-// flowSome draws as many servers as fit, those in trouble first, and counts the rest. It reports whether that is none.
+// flowSome draws as many servers as fit, and counts the rest. Servers in trouble come first. It reports whether all fit.
 func (s *sheet) flowSome(left, top, columns, rows int, names []string) bool {
 	if s.flow(left, top, columns, rows, names) {
 		return true

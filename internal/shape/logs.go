@@ -96,7 +96,7 @@ func (s *sheet) foldLogs(logs picture.Logs) (folded picture.Logs, hidden int) {
 // lagging is the lag, in entries, from which it is drawn as trouble. Less than that is in flight in any busy log.
 const lagging = 10
 
-// leaderOf returns the copy that the others should equal: that of the leader with the newest term, or else the newest one.
+// leaderOf returns the copy that the others should equal. The newest term wins, then a leader, then the longest copy.
 func leaderOf(l picture.Log) (best picture.Copy) {
 	order := func(c picture.Copy) []uint64 {
 		if c.Leads {

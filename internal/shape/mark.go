@@ -62,7 +62,7 @@ const (
 	Right  Align = "right"
 )
 
-// Tone says what the colour of a mark means. The default is that of text.
+// Tone says what the colour of a mark means. The default is the colour of text.
 type Tone string
 
 // The other tones, besides those of [series].

@@ -60,7 +60,7 @@ type watched struct {
 	seen    uint64             // the event after which it was looked at last, or 0
 	last    uint64             // the event of its last message
 	said    map[[2]string]step // by node and name
-	holding int                // the number of those that are open
+	holding int                // the number of open phases in said
 }
 
 // addPhases runs the scenario up to an event, and adds a step whenever a server enters another phase of a transaction.

@@ -74,7 +74,7 @@ type collector struct {
 	byName map[string]*Transaction
 	sent   map[uint64]request          // by event: messages and statements
 	latest map[string]*Transaction     // by client
-	open   map[connection]*Transaction // those in which an SQL transaction has begun
+	open   map[connection]*Transaction // the connections on which an SQL transaction has begun
 	faults []step
 }
 
@@ -135,7 +135,7 @@ func (c *collector) add(e *sim.Event) {
 	c.faults = append(c.faults, fault)
 }
 
-// of returns the transaction with a name, or that of the operation which led to an event, or nil.
+// of returns the transaction with a name, or else the transaction whose operation led to an event, or nil.
 func (c *collector) of(event uint64, name string) *Transaction {
 	if t := c.byName[name]; t != nil {
 		return t

@@ -108,7 +108,7 @@ function arc(m, w, h) {
   return [svg('path', { class: m.fill, d })];
 }
 
-/** An arrow runs below its own text, or close to the text in the row above. That of a reader runs in the middle. @type {Painter} */
+/** An arrow runs below its own text, or close to the text in the row above. A reader's arrow runs in the middle. @type {Painter} */
 function arrow(m, w, h) {
   const y = m.step ? h / 2 : m.text ? h - 3 : 4, way = m.align === 'right' ? 1 : -1, [tail, tip] = way > 0 ? [0, w] : [w, 0];
   const end = m.cut ? tip - way * 8 : tip;

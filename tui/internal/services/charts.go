@@ -45,7 +45,7 @@ type metric struct {
 	text  func(value float64) string
 }
 
-// metrics are those of sparklines. The first ones also have a chart each.
+// metrics are what sparklines can show. The first ones also have a chart each.
 var metrics = []metric{
 	{"calls", draw.Series1, func(s *scene.Series, from, to int, every time.Duration) float64 {
 		return mean(s.Calls, from, to) / every.Seconds()
