@@ -28,11 +28,7 @@ var fieldNames = slices.Concat(deploy.FieldNames, []string{
 
 // read reads all fields, and builds the programs if they are correct.
 func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
-	isWritten := func(name string) bool { return fields[name] != nil && fields[name].Line > 0 } // a default date has no place
-	first := slices.IndexFunc(fieldNames, isWritten)
-	if first < 0 {
-		first = slices.IndexFunc(fieldNames, func(name string) bool { return fields[name] != nil })
-	}
+	first := slices.IndexFunc(fieldNames, func(name string) bool { return fields[name] != nil })
 	r.servers = r.Deployment(fields, fields[fieldNames[first]])
 	r.servers.Extend(s)
 	for _, name := range fieldNames {
