@@ -30,7 +30,7 @@ type pool struct {
 	usedAt      int64     // when a call returned the latest of them
 	waiting     []pending // requests that need a connection
 
-	connecting map[*Proc]answerLimit // those of these calls whose timeout changes with the connection
+	connecting map[*Proc]answerLimit // waiting calls of CallWithin, which get a new timeout once they connect
 }
 
 // pool returns the pool for an address. Most nodes call one address many times in a row.

@@ -1,5 +1,5 @@
 // Package collector receives OpenTelemetry's protocol OTLP on a simulated node, over gRPC and over HTTP. It accepts every request,
-// and passes those with spans on without decoding them.
+// and passes exports of spans on without decoding them.
 package collector
 
 import (

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// This file knows the images of Kafka and S3, and those that accompany them.
+// This file recognizes the images of Kafka and S3, and their helpers: ZooKeeper, and tools that create topics or buckets.
 
 func (s *Service) hasImage(names string) bool {
 	return !s.Built && slices.Contains(strings.Fields(names), s.ImageName())

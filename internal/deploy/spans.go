@@ -21,10 +21,10 @@ const spansLabel = "spans"
 // a crash or the end of the run would lose most.
 var spanDefaults = []string{"OTEL_EXPORTER_OTLP_INSECURE=true", "OTEL_BSP_SCHEDULE_DELAY=100"}
 
-// hasSpans leaves out the servers of others, which have the exporter but use it only if told to.
+// hasSpans reports whether a program of the user has the exporter. Third-party servers do not count: theirs is off by default.
 func (s *Source) hasSpans() bool { return s.isOwn() && s.code != nil && s.code.HasSpans }
 
-// exports is who gets the spans of a run.
+// exports has the watchers that receive the spans of a run.
 type exports struct {
 	possible bool
 	watchers []func(inventory.Export)

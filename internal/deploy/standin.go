@@ -116,8 +116,8 @@ func (r *Reader) configure(at *yaml.Node, k *Kind, s *compose.Service, d *Deploy
 	}
 }
 
-// withStandIns returns the services without those that stand-ins make needless: ZooKeeper, and those that create topics or buckets.
-// A service that waits for one of these then waits for the stand-in.
+// withStandIns returns the services that still run beside the stand-ins. It drops ZooKeeper, and services that only create topics
+// or buckets. A service that waited for a dropped one waits for the stand-in instead. It also collects the topics in d.
 func (r *Reader) withStandIns(at *yaml.Node, services []*compose.Service, changes map[string]*yaml.Node, d *Deployment) []*compose.Service {
 	var kafka, s3 string
 	for _, s := range services {

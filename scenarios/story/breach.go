@@ -84,7 +84,7 @@ func (t *telling) breach(c *scenarios.Result) {
 	t.explained = top.Event
 }
 
-// isOther reports whether a check that names no operation is about one write, and that has another key.
+// isOther reports whether the story follows a write of another key, for a check that names no operation.
 func (t *telling) isOther(key string, c *scenarios.Result) bool {
 	return len(c.Operations) == 0 && t.follows.Value != "" && t.follows.Name != key
 }

@@ -35,8 +35,8 @@ func sumIn(op *checker.Operation) (int64, bool) {
 	return n, isInt && op.Outcome == checker.OutcomeOK && (op.Op == "read" || op.Op == "add-and-get")
 }
 
-// sumAt returns the bounds of an answer. They start from the last earlier answer, or from 0, and count the additions that this
-// one may have lacked.
+// sumAt returns the bounds of an answer. They start from the last earlier answer, or from 0, and count the additions that the
+// earlier answer may have lacked.
 func sumAt(history []checker.Operation, answer *checker.Operation) (s sum) {
 	for i := range history {
 		op := &history[i]

@@ -11,7 +11,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// counted has nouns for the fields whose names are none.
+// counted has a noun for each field whose name does not say what it counts.
 var counted = map[string]string{"running": "running requests", "waiting": "waiting requests", "queue": "queued requests"}
 
 // level is a number that a node shows, such as the length of a queue.

@@ -132,7 +132,7 @@ func (o *outage) delay() {
 	}
 }
 
-// rise returns an addition to the sentence about a slow phase: its p99, if that is far above the one of the phase before.
+// rise returns an addition to the sentence about a slow phase: its p99, if the phase before had a far lower p99.
 func (o *outage) rise() string {
 	const factor = 3
 	i := slices.IndexFunc(o.report.Phases, func(p scenarios.Phase) bool { return p.From == o.slow.From })
