@@ -131,6 +131,9 @@ func main() {
 	if feedback := read(t, ada, feedbackFile); !strings.Contains(feedback, "The smallest failure: linearizable") {
 		t.Errorf("the feedback is\n%s", feedback)
 	}
+	if feedback := read(t, ada, feedbackFile); !strings.Contains(feedback, "n0 receives the same addition") {
+		t.Errorf("the story does not name the server behind the gateway:\n%s", feedback)
+	}
 	if page := read(t, ada, pageFile); !strings.Contains(page, "add-and-get") || strings.Contains(page, "orrery-lab-") {
 		t.Error("the page lacks the run, or names the teacher's folder")
 	}

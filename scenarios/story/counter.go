@@ -129,6 +129,12 @@ func (t *telling) tooMuch(s *sum, answer *checker.Operation, reply *sim.Event) {
 		from = s.seen.CallEvent
 	}
 	r := t.repetition(s.additions, reply.Peer, from, reply.Message)
+	if r == nil { // a gateway only passes on the answer of the server behind it
+		behind := t.find(reply.Message, answer.CallEvent, func(e *sim.Event) bool { return arrives(e, reply.Peer) })
+		if behind != nil && behind.Peer != answer.Client {
+			r = t.repetition(s.additions, behind.Peer, from, behind.Message)
+		}
+	}
 	if r == nil {
 		for _, op := range slices.Backward(s.additions) {
 			if op.Outcome == checker.OutcomeFailed && op.ReturnEvent > from {
