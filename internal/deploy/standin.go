@@ -11,14 +11,14 @@ import (
 	"github.com/orrery-sim/orrery/internal/compose"
 	"github.com/orrery-sim/orrery/internal/standin"
 	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
 )
 
 // standInField names a stand-in in an entry of the field programs. The name alone is short for {stand-in: NAME}.
 const standInField = "stand-in"
 
 func namesStandIn(entry *yaml.Node) bool {
-	return entry.Kind == yaml.ScalarNode && standin.Named(entry.Value) != nil ||
-		entry.Kind == yaml.MappingNode && slices.ContainsFunc(entry.Content, func(n *yaml.Node) bool { return n.Value == standInField })
+	return entry.Kind == yaml.ScalarNode && standin.Named(entry.Value) != nil || yamlfile.Field(entry, standInField) != nil
 }
 
 // newStandIn returns a kind with the default settings of a stand-in.
@@ -158,5 +158,5 @@ func (r *Reader) withStandIns(at *yaml.Node, services []*compose.Service, change
 
 // replaces reports whether an entry of the field programs leaves its service out, or names a program for it.
 func replaces(entry *yaml.Node) bool {
-	return entry.Value == leftOut || slices.ContainsFunc(entry.Content, func(field *yaml.Node) bool { return field.Value == "program" })
+	return entry.Value == leftOut || yamlfile.Field(entry, "program") != nil
 }

@@ -65,6 +65,13 @@ func TestServiceWaitsForStandInInPlaceOfItsSetup(t *testing.T) {
 	}
 }
 
+func TestFolderNamedLikeAField(t *testing.T) {
+	d, problems := composed(t, "", "programs: {a: {program: stand-in}}")
+	if problems != "" || d.kind("a").Program.standIn != nil {
+		t.Errorf("the folder stand-in counts as a stand-in: %s", problems)
+	}
+}
+
 func TestStandInMistakes(t *testing.T) {
 	const kafka = "a: {image: apache/kafka}\n  "
 	for _, c := range []struct{ services, fields, want string }{
