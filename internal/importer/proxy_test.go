@@ -173,3 +173,18 @@ func FuzzProxies(f *testing.F) {
 		_, _ = files{name: text}.draft(t) // an error is a right answer
 	})
 }
+
+func TestUsersWaitForAllDelays(t *testing.T) {
+	delay := func(time string) string {
+		return "{name: envoy.filters.http.fault, typed_config: {delay: {fixed_delay: " + time + ", percentage: {numerator: 100}}}}"
+	}
+	filters := "http_filters: [" + delay("20s") + ", " + delay("2s") + "], route_config:"
+	config := strings.Replace(envoy("{match: {prefix: /}, route: {cluster: app}}", ""), "route_config:", filters, 1)
+	path := filepath.Join(t.TempDir(), "envoy.yaml")
+	if err := os.WriteFile(path, []byte(config), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if text, err := importer.Files(path); err != nil || !strings.Contains(string(text), "workload: {timeout: 27s}") {
+		t.Errorf("the users do not wait for both delays: %v\n%s", err, text)
+	}
+}

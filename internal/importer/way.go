@@ -94,7 +94,7 @@ func (w *way) call() string {
 // delay adds a delay before a part of the requests, and abort lets a part of them fail.
 func (w *way) delay(part float64, t time.Duration) {
 	if t = min(t, time.Hour); t > 0 && part >= leastShare {
-		w.before, w.slow = append(w.before, percent(part)+"wait "+timeText(t)), t
+		w.before, w.slow = append(w.before, percent(part)+"wait "+timeText(t)), w.slow+t
 	}
 }
 
