@@ -90,8 +90,10 @@ func (d *draft) scale(u *unit, s *autoscalerSpec, metrics []metric) (why string)
 		return "its target is not in the model"
 	case u.is != "":
 		return "a database does not scale"
-	case least < 1 || s.Most < least || least > mostReplicas:
+	case least < 1 || s.Most < least:
 		return "expected minReplicas from 1 to maxReplicas"
+	case least > mostReplicas:
+		return fmt.Sprintf("the model has at most %d replicas of a service", mostReplicas)
 	}
 	if replicas := min(max(u.replicas(), least), s.Most); replicas != u.replicas() {
 		u.set("replicas", strconv.Itoa(replicas), "a limit of the autoscaler")

@@ -135,3 +135,11 @@ func TestAddresses(t *testing.T) {
 		})
 	}
 }
+
+func TestAutoscalerAboveTheLimit(t *testing.T) {
+	const autoscaler = `---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, namespace: a},
+ spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 1001, maxReplicas: 2000}}`
+	files := map[string]string{"web.yaml": deployment("web", "a", 1, "") + "\n" + autoscaler}
+	checkFolder(t, files, "web.yaml", "the model has at most 1000 replicas")
+}
