@@ -5,6 +5,8 @@ package main
 import (
 	"fmt"
 	"math"
+
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // gains compares two searches, over the mutants that took the earlier one more than a second.
@@ -29,7 +31,11 @@ func (g gains) String() string {
 		sum += math.Log(x)
 	}
 	mean := func(n int) float64 { return math.Exp(sum / float64(n)) }
-	return fmt.Sprintf("The %d mutants that took more than a second before are found %.1f times sooner (geometric mean).\n"+
+	are := "are"
+	if len(g.factors) == 1 {
+		are = "is"
+	}
+	return fmt.Sprintf("The %s that took more than a second before %s found %.1f times sooner (geometric mean).\n"+
 		"Both searches miss %d more. With these as a factor of 1, the mean is %.1f.",
-		len(g.factors), mean(len(g.factors)), g.neither, mean(len(g.factors)+g.neither))
+		record.Count(len(g.factors), "mutant"), are, mean(len(g.factors)), g.neither, mean(len(g.factors)+g.neither))
 }
