@@ -43,6 +43,7 @@ func (f *fills) read(p *sim.Proc, key string, lease uint64, timeout time.Duratio
 		var r *fill
 		if shared && len(f.byKey[key]) > 0 {
 			r = f.byKey[key][0]
+			f.joins(p, key, r, max(f.FlightTime, timeout), lasts)
 		} else {
 			r = &fill{began: scenarios.Now(p, "")}
 			f.byKey[key] = append(f.byKey[key], r)

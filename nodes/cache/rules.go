@@ -40,6 +40,14 @@ func (r *rules) fills(p *sim.Proc, key string, began scenarios.Earlier) {
 	}
 }
 
+// joins is called when a reader begins to wait for a shared read, which lasts for some time and should end after most.
+func (f *fills) joins(p *sim.Proc, key string, r *fill, most, lasts time.Duration) {
+	if lasts > most && p.World().Now()-r.began.At > most {
+		f.Breach(p, "%s lets readers of %s wait for its unanswered database read from %v, instead of giving that up after %v",
+			p.Node().Name(), key, r.began, most)
+	}
+}
+
 // puts is called when a node has written a row to the database, or queued it, and caches it.
 func (r *rules) puts(p *sim.Proc, u Update) {
 	if u.Number < r.newest[u.Key] {

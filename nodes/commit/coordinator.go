@@ -87,6 +87,9 @@ func (s *server) recover(p *sim.Proc) {
 				if s.Phases == 3 && t.phase != Executing && !s.SkipsTermination && !s.AbortsAlone {
 					s.beginTermination(p, id, t)
 				} else if phase := s.find(p, id, t); phase >= Aborted && s.ended[id] == 0 {
+					if s.Phases == 3 && s.SkipsTermination && t.phase != Executing {
+						s.Breach(p, "%s ends a transaction alone, from the answers that it gets, without the termination protocol", s.name)
+					}
 					s.end(p, id, phase)
 					s.write(p, entry{ID: id, Phase: phase})
 				}

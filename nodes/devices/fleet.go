@@ -27,6 +27,7 @@ type device struct {
 	timer   sim.Timer
 	renews  bool              // it has a session, and asks for the next one
 	lapse   sim.Timer         // ends the session
+	open    bool              // it waits for the answer to the last attempt
 	asked   string            // the gateway of the last attempt
 	at      scenarios.Earlier // when that was
 }
@@ -51,7 +52,7 @@ func (f *fleet) connect(p *sim.Proc, i int) {
 	f.watchAttempt(p)
 	d.asked = f.names[(i+d.failed)%len(f.names)]
 	p.Send(d.asked, Connect{i, d.attempt})
-	d.at = scenarios.Now(p, "")
+	d.at, d.open = scenarios.Now(p, ""), true
 	if !f.WaitsForever {
 		d.timer = p.After(f.Timeout, func(p *sim.Proc) { f.retry(p, i) })
 	}
@@ -61,6 +62,7 @@ func (f *fleet) connect(p *sim.Proc, i int) {
 func (f *fleet) retry(p *sim.Proc, i int) {
 	d := &f.devices[i]
 	d.attempt++ // an answer that comes now is too late
+	d.open = false
 	d.timer = p.After(pause(f.Backoff, f.Base, f.Cap, d.failed, f.random), func(p *sim.Proc) { f.connect(p, i) })
 	d.failed++
 }
@@ -89,6 +91,7 @@ func (f *fleet) handle(p *sim.Proc, m sim.Message) {
 			return
 		}
 		d.timer.Stop()
+		d.open = false
 		d.gateway, d.start, d.failed = m.From, r.start, 0
 		if f.Lease > 0 {
 			d.lapse.Stop()

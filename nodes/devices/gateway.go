@@ -48,6 +48,7 @@ func (g *gateway) handle(p *sim.Proc, m sim.Message) {
 			g.refused = append(g.refused, r)
 		} else {
 			g.waiting = append(g.waiting, r)
+			g.queues(p)
 		}
 		g.arrived.Signal()
 	case Beat:

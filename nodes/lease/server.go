@@ -63,7 +63,11 @@ func (s *server) elect(p *sim.Proc) {
 	s.see(p, lease)
 	expired := p.Elapsed()-s.changed >= s.Lease
 	if s.ComparesClocks {
-		expired = p.Now().Sub(lease.Renewed) >= s.Lease
+		early := !expired && lease.Holder != "" && lease.Holder != p.Node().Name()
+		if expired = p.Now().Sub(lease.Renewed) >= s.Lease; expired && early {
+			s.Breach(p, "%s takes the lease of %s for expired, because it compares its own clock with the time that %[2]s wrote into it",
+				p.Node().Name(), lease.Holder)
+		}
 	}
 	if lease.Holder == "" || lease.Holder == p.Node().Name() || expired {
 		s.take(p, lease.Token+1)

@@ -18,6 +18,9 @@ func (c *cluster) runIndex(p *sim.Proc) {
 	x := &index{cluster: c, rows: map[string]Change{}, effects: map[int]int{}, had: map[int]bool{}}
 	x.journal = kit.OpenJournal(p, "index", x.add)
 	if c.ForgetsKeys {
+		if len(x.had) > 0 {
+			c.around.Breach(p, "%s restarts and forgets which changes it has had, so it cannot recognize a repeated one", c.index)
+		}
 		x.had = map[int]bool{}
 	}
 	c.follower = x

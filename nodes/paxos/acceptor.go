@@ -48,6 +48,7 @@ func (s *server) prepare(p *sim.Proc, m Prepare) Promise {
 	for _, slot := range slices.Sorted(maps.Keys(s.votes)) {
 		v := s.votes[slot]
 		if s.RedatesVotes {
+			s.reports(p, v, promised)
 			v.Ballot = promised
 		}
 		answer.Accepted = append(answer.Accepted, v)

@@ -34,6 +34,8 @@ func (s *server) scout(p *sim.Proc) {
 	})
 	if ok && !stored && !s.ReusesBallot {
 		s.Sync(p) // otherwise it could lead in this ballot again after a crash, and propose other values
+	} else if ok && !stored {
+		s.Breach(p, "%s uses ballot %d without waiting until that is on its own disk, so it can use it again after a crash", s.name, ballot)
 	}
 	if !ok || s.Epoch != ballot {
 		return

@@ -53,3 +53,10 @@ func (s *server) asks(p *sim.Proc, v Vote) {
 			s.name, v.Index, v.Ballot, strings.Join(groups[len(groups)-1], " "))
 	}
 }
+
+// reports is called when an acceptor reports a vote with some ballot. That must be the ballot of the vote.
+func (s *server) reports(p *sim.Proc, v Vote, ballot uint64) {
+	if ballot != v.Ballot {
+		s.Breach(p, "%s reports its vote for slot %d with ballot %d, although it has cast it in ballot %d", s.name, v.Index, ballot, v.Ballot)
+	}
+}

@@ -105,6 +105,9 @@ func (s *server) watch(p *sim.Proc) {
 			s.learnFrom(p, sim.Pick(r, kit.Without(s.names, []string{s.name})))
 			p.Sleep(s.Heartbeat)
 		default:
+			if silent >= 2*s.Patience {
+				s.Breach(p, "%s, a spare, hears of no leader and only waits, instead of asking whether it has become an acceptor", s.name)
+			}
 			p.Sleep(max(s.Heartbeat, patience-silent))
 		}
 		s.forget(p)

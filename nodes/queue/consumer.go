@@ -26,6 +26,7 @@ func (c *cluster) consume(name string) func(p *sim.Proc) {
 			idle := true
 			for i, partition := range a.Partitions {
 				n, err := c.process(p, broker, a.Generation, partition, a.Next[i])
+				c.worked(p, p.Elapsed()-joined, err)
 				if processed += n; n > 0 && err == nil {
 					idle = false
 				}

@@ -20,6 +20,7 @@ type session struct {
 	random *sim.Rand
 	broker string
 	last   sequence
+	failed Event // the last one without a confirmation
 }
 
 // Server implements [workload.Attributed].
@@ -37,6 +38,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	for deadline := p.Elapsed() + timeout; p.Elapsed() < deadline; {
 		_, err := sim.Call[bool](p, s.broker, request, min(s.Timeout, deadline-p.Elapsed()))
 		if err == nil {
+			s.confirmed(p, e, s.failed)
 			return checker.Nil, checker.OutcomeOK
 		}
 		if !sim.NothingDone(err) {
@@ -49,7 +51,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		s.broker = s.names[s.random.IntN(len(s.names))]
 		p.Sleep(min(10*time.Millisecond, deadline-p.Elapsed()))
 	}
-	if s.ReusesNumbers {
+	if s.failed = e; s.ReusesNumbers {
 		s.last.Number--
 	}
 	return checker.Nil, outcome
@@ -103,6 +105,8 @@ func (b *broker) produce(p *sim.Proc, shard int, m numbered) error {
 		for b.Copies[shard].Safe <= len(log) {
 			b.Changed.Wait(p)
 		}
+		b.Breach(p, "%s confirms %v after it was replaced as the primary, only because the log of its successor has reached that offset",
+			p.Node().Name(), m.Event)
 		return nil
 	}
 	return err

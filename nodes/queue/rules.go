@@ -3,6 +3,7 @@ package queue
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit/insync"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -33,6 +34,21 @@ func (c *cluster) fails(p *sim.Proc, e Event, partition int) {
 func (c *cluster) keeps(p *sim.Proc, e Event, processed bool) {
 	if !processed {
 		c.Breach(p, "%s has failed at %v and put it aside, but keeps a result for it", p.Node().Name(), e)
+	}
+}
+
+// worked is called when a consumer has ended a batch, some time after it asked for partitions.
+func (c *cluster) worked(p *sim.Proc, busy time.Duration, err error) {
+	if c.BeatsBetweenBatches && busy > c.Session && err != nil {
+		c.Breach(p, "%s cannot complete its batch: it has sent no heartbeat for %v, and a consumer loses its partitions after %v",
+			p.Node().Name(), busy.Round(10*time.Millisecond), c.Session)
+	}
+}
+
+// confirmed is called when a broker has confirmed an event. No earlier event may have had its sequence number.
+func (s *session) confirmed(p *sim.Proc, e, previous Event) {
+	if number, known := s.sent[previous]; known && previous != e && number == s.last {
+		s.Breach(p, "%s has sent %v under the sequence number of %v, so a broker can take it for a retry", p.Node().Name(), e, previous)
 	}
 }
 

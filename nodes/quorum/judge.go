@@ -96,6 +96,16 @@ func (c *cluster) confirms(p *sim.Proc, key string, v Version) {
 	}
 }
 
+// buildsOn is called when a client adds to the set that it has seen. The set must have the client's own last addition.
+func (c *cluster) buildsOn(p *sim.Proc, key string, seen Cell, own Version) {
+	set, _ := own.Value.Elems()
+	if len(set) > 0 && !seen.clock().includes(own.Clock) && !slices.Contains(seen.elements(), set[len(set)-1]) {
+		const text = "builds the next set of %s on a stale read without its own %v, although the new vector clock covers that addition"
+		last := set[len(set)-1]
+		c.Remark(scenarios.Subject{Name: key, Value: last.String()}, scenarios.Now(p, fmt.Sprintf(text, key, last)))
+	}
+}
+
 // stores is called when a replica stores a version. Its time must be that of the write.
 func (c *cluster) stores(p *sim.Proc, key string, v Version) {
 	if written, known := c.written[version{key, v.Value}]; known && written != v.Time && !v.Value.IsNil() {

@@ -203,8 +203,12 @@ func instead[T any](p *sim.Proc, s *server, key string, body any, taken substitu
 		if taken[next] && !s.SharesSubstitute {
 			continue
 		}
+		again := taken[next]
 		taken[next] = true
 		if answer, err = ask[T](p, s, next, body); err == nil {
+			if _, writes := body.(Write); writes && again {
+				s.Breach(p, "%s counts %s as a substitute for one more replica of %s, although each server may count only once", s.name, next, key)
+			}
 			return answer, nil
 		}
 	}

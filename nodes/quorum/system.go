@@ -178,6 +178,8 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	case op.Name == "add":
 		if own := s.own[op.Key]; !seen.clock().includes(own.Clock) && !s.ForgetsOwnWrites {
 			seen = append(slices.Clip(seen), own) // the read was stale, and the next clock will cover this write
+		} else if s.ForgetsOwnWrites {
+			s.buildsOn(p, op.Key, seen, own)
 		}
 		op.Input = checker.List(append(seen.elements(), op.Input)...)
 	}

@@ -35,8 +35,20 @@ func (c *cluster) reads(p *sim.Proc, f fact, value checker.Value) {
 	}
 	p.Chance("understood")
 	if m.value != value {
+		if unit(f.stored, value) != unit(f.stored, m.value) {
+			c.around.Breach(p, "%s takes the stored %s %v for %s, although %s has stored it in %s",
+				p.Node().Name(), f.field, f.stored, unit(f.stored, value), m.at.Who, unit(f.stored, m.value))
+		}
 		p.Fail("understood", "%s reads the %s %v in document %s, but %s meant %v at %v", p.Node().Name(), f.field, value, f.document, m.at.Who, m.value, m.at)
 	}
+}
+
+// unit returns the unit of a stored amount that stands for some euros.
+func unit(stored, euros checker.Value) string {
+	if stored == euros {
+		return "euros"
+	}
+	return "cents"
 }
 
 // replaces is called when the database replaces a document for an application. It must be the one that the application has read.

@@ -30,6 +30,7 @@ func (c *cluster) control(p *sim.Proc) {
 			if m.Step < newest && !c.SavesLate {
 				return true, nil // a later checkpoint has overtaken it
 			}
+			c.saves(p, request.From, m.Step, newest)
 			newest = m.Step
 			journal.Append(m.State)
 			journal.Sync(p)

@@ -16,3 +16,11 @@ func (c *cluster) loads(p *sim.Proc, worker string, got, saved Start) Start {
 	}
 	return got
 }
+
+// saves is called before the controller stores the checkpoint of a step. It must not have a newer one.
+func (c *cluster) saves(p *sim.Proc, worker string, step, newest int) {
+	if step < newest {
+		c.around.Breach(p, "%s accepts the checkpoint of step %d, which arrives late from %s, although it already has a newer one",
+			c.controller, step, worker)
+	}
+}

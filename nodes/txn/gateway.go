@@ -219,6 +219,7 @@ func (t *txn) commit(p *sim.Proc) error {
 	}
 	if errors.Is(err, errRestart) { // an intent is missing, perhaps because another transaction has committed this one
 		if t.RepeatsCommitted {
+			t.Breach(p, "%s misses an intent and starts the transaction again, without asking whether others have committed it", t.name)
 			return errRestart
 		}
 		record.Status = Aborted

@@ -50,6 +50,9 @@ func (r *replica) grant(p *sim.Proc, index uint64, l Lease) {
 		r.clock.last = max(r.clock.last, l.Begins)
 		r.reads, r.order, r.moveAt = map[string]lastRead{}, 0, p.Elapsed()+r.Move
 		r.Milestone(p, "gets the lease of "+r.span())
+		if r.Old(index) {
+			r.Breach(p, "%s resumes the lease of %s from its log after a restart, although it has forgotten its reads", r.name, r.span())
+		}
 	}
 }
 

@@ -49,6 +49,7 @@ func (s *server) lead(p *sim.Proc) {
 	s.Lead(p)
 	s.Milestone(p, fmt.Sprintf("becomes leader of epoch %d", t.epoch))
 	if s.CommitsInherited {
+		s.inherits(p)
 		s.Apply(p, s.Length)
 	}
 	t.began = s.append(p, kit.Command{}).Index
@@ -138,6 +139,7 @@ func (s *server) broadcast(p *sim.Proc, conn *sim.Conn, t *term, sent uint64) {
 	const most = 100
 	committed := uint64(0)
 	for !t.over {
+		s.serves(p, sent)
 		var err error
 		switch {
 		case sent+1 < s.First() && !s.StrandsFollowers: // the log no longer keeps the next entry
@@ -192,6 +194,7 @@ func (s *server) commit(p *sim.Proc, t *term) {
 		last = next
 	}
 	if (last >= t.began || s.CountsOldEntries) && last > s.Applied {
+		s.commits(p, t, last)
 		s.Apply(p, last)
 	}
 }

@@ -72,6 +72,7 @@ func (s *server) elect(p *sim.Proc) Notice {
 	if i := slices.IndexFunc(notices, func(n Notice) bool { return n.Leads }); i >= 0 && !s.RefusesWinner {
 		return notices[i] // it must learn that this server needs a newer epoch
 	}
+	s.prefers(p, best, notices)
 	return best
 }
 
@@ -102,6 +103,7 @@ func (s *server) follow(p *sim.Proc, chosen Notice) {
 			// A server votes once in an epoch, but follows a candidate that has won without its vote.
 			won := chosen.Leads && chosen.Epoch == m.Epoch && !s.RefusesWinner
 			if m.Epoch < s.Epoch || m.Epoch == s.Epoch && s.Leader != leader && !won {
+				s.refuses(p, chosen, m.Epoch)
 				return
 			}
 			if m.Epoch > s.Epoch {

@@ -437,7 +437,7 @@ func (t *telling) pending(w *checker.Operation, x string, until uint64) bool {
 	})
 	if sent != nil {
 		fate := "but it does not arrive in time"
-		if m, _ := t.run.Message(sent.Number); m.Fate == sim.KindDrop && m.End <= until {
+		if m, _ := t.run.Message(sent.Number); m.Fate == sim.KindDrop && m.End <= until && !t.wasHeld(sent.Number, m.End) {
 			fate = "but the message is lost"
 		}
 		t.say(88, sent.Number, nil, "%s sends %s to %s, %s.", sent.Node, change(w.Key, news), x, fate)

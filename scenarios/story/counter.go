@@ -223,6 +223,10 @@ func (t *telling) undelivered(sender, receiver string, from, to uint64) {
 		return
 	}
 	if sent, ok := t.run.Event(drop.Message); ok {
-		t.say(94, sent.Number, nil, "%s sends %s to %s, but the message is lost.", sender, messageName(&sent), receiver)
+		fate := "the message is lost"
+		if t.wasHeld(sent.Number, drop.Number) {
+			fate = "it does not arrive in time"
+		}
+		t.say(94, sent.Number, nil, "%s sends %s to %s, but %s.", sender, messageName(&sent), receiver, fate)
 	}
 }

@@ -275,7 +275,8 @@ var failureClaims = []claim{
 			if !strings.Contains(content(m.Body), part[3]) || part[5] == "but the message is lost" {
 				return m.Fate == sim.KindDrop
 			}
-			return m.End == 0 || slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
+			held := some(r, s.Event, m.End, func(e *sim.Event) bool { return e.Kind == sim.KindHold && e.Message == s.Event })
+			return m.End == 0 || held && m.Fate == sim.KindDrop || slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
 				return len(c.Operations) > 0 && m.End > c.Operations[0].CallEvent
 			})
 		}},
@@ -468,25 +469,38 @@ func hasNumber(body any, text string) bool {
 
 // acts are the wrong acts behind some known bugs, as their stories name them.
 var acts = map[string]string{
-	"bank/pays-anew":             "asks for it again with a new ID",
-	"cache/shares-across-writes": "n2 caches the row of k26 that it asked for at 0.79s, although it learned of a write of k26",
-	"chain/stubborn":             "stays with its own",
-	"devices/answers-early":      "although device 15 has not carried it out",
-	"dns/ignores-age":            "dns replaces plan 14 by plan 5 of n1, which is older",
-	"files/acks-alone":           "n2 acknowledges a write after 1 of the 3 disks of group 0",
-	"files/copies-primary":       "damaged data from the primary n6",
-	"files/ignores-intervals":    "goes on as the primary of group 4 in epoch 2",
-	"outbox/marks-first":         "relay notes that it has sent change",
-	"outbox/sends-in-parallel":   "relay has brought k19.0=6005 to index after k19.0=9008",
-	"paxos/accepts-old-ballots":  "accepts entry 313 of ballot 6 from n2, although it has promised ballot 14",
-	"replica/ignores-divergence": "although their logs differ after entry",
-	"region/keeps-tail":          "eu should copy the orders of us, but keeps 9 others",
-	"region/not-fenced":          "eu sells, although its lease ended",
-	"saga/notes-late":            "orders had asked payment to serve order 29005 without a note",
-	"schema/overwrites-others":   "for new, which has only read revision",
-	"search/promotes-any-copy":   "n3 makes n2 the primary",
-	"training/forgets-momentum":  "without the momentum",
-	"training/forgets-position":  "with example 0, although 960",
+	"cache/waits-forever":         "instead of giving that up after 1s",
+	"devices/waits-forever":       "instead of asking again",
+	"lease/compares-clocks":       "because it compares its own clock",
+	"paxos/spare-waits":           "n2, a spare, hears of no leader and only waits",
+	"queue/beats-between-batches": "it has sent no heartbeat",
+	"quorum/forgets-own-writes":   "on a stale read without its own 42000",
+	"quorum/shares-substitute":    "as a substitute for one more replica",
+	"schema/changes-unit":         "new takes the stored price 1000 for cents",
+	"training/saves-late":         "the checkpoint of step 12, which arrives late",
+	"zab/commits-inherited":       "n3 commits its log up to entry 148 as soon as it leads",
+	"zab/counts-old-entries":      "n3 commits entry 342 of an older epoch",
+	"zab/refuses-winner":          "n3 refuses to follow n2",
+	"zab/strands-followers":       "no copy of its state",
+	"bank/pays-anew":              "asks for it again with a new ID",
+	"cache/shares-across-writes":  "n2 caches the row of k26 that it asked for at 0.79s, although it learned of a write of k26",
+	"chain/stubborn":              "stays with its own",
+	"devices/answers-early":       "although device 15 has not carried it out",
+	"dns/ignores-age":             "dns replaces plan 14 by plan 5 of n1, which is older",
+	"files/acks-alone":            "n2 acknowledges a write after 1 of the 3 disks of group 0",
+	"files/copies-primary":        "damaged data from the primary n6",
+	"files/ignores-intervals":     "goes on as the primary of group 4 in epoch 2",
+	"outbox/marks-first":          "relay notes that it has sent change",
+	"outbox/sends-in-parallel":    "relay has brought k19.0=6005 to index after k19.0=9008",
+	"paxos/accepts-old-ballots":   "accepts entry 313 of ballot 6 from n2, although it has promised ballot 14",
+	"replica/ignores-divergence":  "although their logs differ after entry",
+	"region/keeps-tail":           "eu should copy the orders of us, but keeps 9 others",
+	"region/not-fenced":           "eu sells, although its lease ended",
+	"saga/notes-late":             "orders had asked payment to serve order 29005 without a note",
+	"schema/overwrites-others":    "for new, which has only read revision",
+	"search/promotes-any-copy":    "n3 makes n2 the primary",
+	"training/forgets-momentum":   "without the momentum",
+	"training/forgets-position":   "with example 0, although 960",
 }
 
 // TestFailureClaims checks every sentence about the known bugs of all systems against the run that it
@@ -590,5 +604,13 @@ func TestShortRecord(t *testing.T) {
 		if err != nil || short.String() != whole.String() {
 			t.Errorf("%s: %v\n%sexpected\n%s", name, err, short, whole)
 		}
+	}
+}
+
+// TestHerd tells the mechanism of a failure that has neither a fault nor a broken rule.
+func TestHerd(t *testing.T) {
+	told := story.Of(recorded(t, "devices/herd", scenarios.Options{Seed: 1})).String()
+	if want := "queues more requests than it can serve in 1s, and refuses none"; !strings.Contains(told, want) {
+		t.Errorf("no sentence says %q:\n%s", want, told)
 	}
 }

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // fault is an action of a fault in the run.
@@ -150,6 +152,8 @@ func (d *draft) effect(f *fault) string {
 			return f.Word
 		case name == "command":
 			return strings.TrimPrefix(f.Text, "do ")
+		case name == "1" && strings.HasSuffix(f.Name, " message"):
+			return d.message(uint64(f.Amounts[0].N))
 		case name == "1":
 			return f.Amounts[0].String()
 		case name == "is" && (len(nodes) > 1 || target == "all"):
@@ -176,4 +180,20 @@ func (d *draft) effect(f *fault) string {
 		text = "A" + text[1:]
 	}
 	return text + "."
+}
+
+// message names the message that an event has sent: "18 (Write from n2 to n3)".
+func (d *draft) message(send uint64) string {
+	if e, ok := d.run.Event(send); ok && e.Kind == sim.KindSend {
+		return fmt.Sprintf("%d (%s from %s to %s)", send, messageName(&e), e.Node, e.Peer)
+	}
+	return fmt.Sprint(send)
+}
+
+// wasHeld reports whether a fault held a message back before an event. Such a message is late, even if it is dropped
+// afterwards because nobody waits for it any more.
+func (t *telling) wasHeld(send, until uint64) bool {
+	holds := func(f *fault) bool { return strings.HasPrefix(f.Name, "hold") && f.overlaps(send, until) }
+	held := func(e *sim.Event) bool { return e.Kind == sim.KindHold && e.Message == send }
+	return slices.ContainsFunc(faultsOf(t.report, nil), holds) && t.find(send, until, held) != nil
 }

@@ -64,7 +64,7 @@ func (t *telling) invariant(c *scenarios.Result) {
 	if c.Event == 0 && t.explained != 0 && len(c.Moments) == 0 {
 		until := t.time(t.explained) + near
 		last = min(last, t.run.ByTime(until))
-		t.faults = slices.DeleteFunc(t.faults, func(f *fault) bool { return f.At > until && f.Name != "do" })
+		t.faults = slices.DeleteFunc(t.faults, func(f *fault) bool { return f.At > until && f.Name != "do" || t.isBystander(f) })
 	}
 	switch crash := t.rebooted(x, begin, last); {
 	case strings.Contains(c.Reason, "second time"):
@@ -91,6 +91,19 @@ func (t *telling) invariant(c *scenarios.Result) {
 			t.say(80, last.Number, nil, "%s.", record.Headline(last))
 		}
 	}
+}
+
+// aboutTime matches the sentences about rules that a wrong clock can break.
+var aboutTime = regexp.MustCompile(`clock|time|lease|expire|TTL|newer|older`)
+
+// isBystander reports whether a fault cannot explain the broken rule: it begins later and stops no node, or it
+// changes a clock, and the rule is not about time.
+func (t *telling) isBystander(f *fault) bool {
+	if f.Event > t.explained {
+		return !f.stopsNode() && f.Name != "do"
+	}
+	timed := func(w weighted) bool { return w.Event == t.explained && aboutTime.MatchString(w.Text) }
+	return strings.HasPrefix(f.Name, "clock") && !slices.ContainsFunc(t.told, timed)
 }
 
 // rebooted tells of the last crash of a node, if its restart was between two events or shortly before.

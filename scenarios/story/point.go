@@ -50,9 +50,10 @@ func (t *telling) remarks(about scenarios.Subject) {
 	if len(about.Operations) > 0 {
 		begin = slices.Min(about.Operations)
 	}
+	byDesign := len(t.faults) == 0 && t.explained == 0 // then remarks about the whole system are all that can explain it
 	for _, r := range t.report.Remarks() {
 		same := r.About.Name == about.Name && (r.About.Value == "" || r.About.Value == about.Value)
-		if !same || about.Name == "" || r.Moments[0].Event > t.end || r.Moments[0].Event < begin {
+		if !same || about.Name == "" && !byDesign || r.Moments[0].Event > t.end || r.Moments[0].Event < begin {
 			continue
 		}
 		for _, m := range r.Moments {

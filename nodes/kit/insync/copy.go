@@ -178,6 +178,7 @@ func (s *Server[E]) feed(p *sim.Proc, i int, term uint64, to string) {
 			p.Sleep(s.config.Beat)
 			continue
 		case s.config.AcknowledgesUnreported:
+			s.config.Breach(p, "%s stops waiting for %s, which has not confirmed its writes, before the master has removed that copy", s.name, to)
 			r.has[to] = len(r.Entries)
 			s.advance(i)
 		}

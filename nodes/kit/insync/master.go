@@ -65,6 +65,8 @@ func (s *Server[E]) vote(p *sim.Proc, v Vote) (any, error) {
 	if forgets := s.config.ForgetsOwnVote && v.From == s.name; !v.Try && !forgets {
 		s.term = v.Term
 		s.write(p, change[E]{Term: s.term})
+	} else if !v.Try {
+		s.config.Breach(p, "%s votes for itself in term %d and does not note that, so it can also vote for a rival", s.name, v.Term)
 	}
 	return true, nil
 }
