@@ -336,6 +336,7 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, how terms) (checker.Valu
 		c.throttle.Accepted(p.Elapsed())
 	}
 	if err != nil && c.FailuresLeak {
+		c.cluster.Breach(p, "%s goes on counting its failed request to %s as outstanding", p.Node().Name(), to.name)
 		to.outstanding++
 	}
 	if answer.Draining {

@@ -42,3 +42,13 @@ func (s *server) presumes(p *sim.Proc, id ID) {
 		s.Breach(p, "%s answers that its transaction is aborted, although it still collects the votes", s.name)
 	}
 }
+
+// decidesWithout is called when a backup coordinator decides. Three-phase commit is only safe if the silent servers are down.
+func (s *server) decidesWithout(p *sim.Proc, decision string, sites []string, answers map[string]standing) {
+	for _, site := range s.Up(sites) {
+		if _, answered := answers[site]; !answered {
+			s.Breach(p, "%s takes the silent %s for dead and decides to %s without it, although it is running", s.name, site, decision)
+			return
+		}
+	}
+}

@@ -49,8 +49,10 @@ func (s *server) terminate(p *sim.Proc, id ID, t *part) Phase {
 	case !s.align(p, operational, m):
 		return t.phase
 	case m.Phase == PreCommitted:
+		s.decidesWithout(p, "commit", sites, answers)
 		return Committed
 	}
+	s.decidesWithout(p, "abort", sites, answers)
 	return Aborted
 }
 

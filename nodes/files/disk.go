@@ -281,6 +281,7 @@ func (m Load) obey(p *sim.Proc, s *server) (any, error) {
 	}
 	if sum := checksum(data); sum != chunk.Sum {
 		if s.CopiesPrimary && s.Map.Groups[m.Group].primary() == s.id {
+			s.breach(p, "%s, the primary, finds a wrong checksum in its copy of an object, but hands the data out as good", s.disks[s.id])
 			chunks[m.Object] = Chunk{chunk.Index, sum}
 			return Piece{chunk.Index, data}, nil
 		}

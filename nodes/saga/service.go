@@ -88,6 +88,8 @@ func (s *service) undo(p *sim.Proc, o Order) {
 		s.set(p, o, Undone)
 	case before == Unknown && !s.ForgetsCancelled:
 		s.set(p, o, Refused)
+	case before == Unknown:
+		s.around.Breach(p, "%s ignores the compensation of order %s, because the step itself has not arrived yet", s.server, o.ID)
 	}
 	s.journal.Sync(p)
 }

@@ -1,6 +1,8 @@
 package shard
 
 import (
+	"slices"
+
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -33,6 +35,9 @@ func (c *cluster) stores(p *sim.Proc, row Row) {
 	}
 	p.Chance("residency")
 	if here, home := p.Node().Label("region"), c.home(row.Key); here != home && c.residency.Verdict == checker.OK {
+		if slices.Index(c.names, p.Node().Name()) >= c.Shards {
+			c.Breach(p, "%s, a new shard, takes rows of other regions, although it may only take those of its own", p.Node().Name())
+		}
 		c.residency = scenarios.Violated("%s in region %s stores %s=%v, which must stay in region %s",
 			p.Node().Name(), here, row.Key, row.Value, home)
 		c.residency.Event = p.World().Events()

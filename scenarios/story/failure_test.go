@@ -469,6 +469,8 @@ func hasNumber(body any, text string) bool {
 
 // acts are the wrong acts behind some known bugs, as their stories name them.
 var acts = map[string]string{
+	"app/failures-leak":           "goes on counting its failed request",
+	"shard/grows-across-regions":  "although it may only take those of its own",
 	"cache/waits-forever":         "instead of giving that up after 1s",
 	"devices/waits-forever":       "instead of asking again",
 	"lease/compares-clocks":       "because it compares its own clock",

@@ -96,14 +96,20 @@ func (t *telling) invariant(c *scenarios.Result) {
 // aboutTime matches the sentences about rules that a wrong clock can break.
 var aboutTime = regexp.MustCompile(`clock|time|lease|expire|TTL|newer|older`)
 
-// isBystander reports whether a fault cannot explain the broken rule: it begins later and stops no node, or it
-// changes a clock, and the rule is not about time.
+// isBystander reports whether a fault cannot explain the broken rule: it begins later and stops no node, it
+// changes a clock and the rule is not about time, or it affects the links of clients and the rule names none.
 func (t *telling) isBystander(f *fault) bool {
 	if f.Event > t.explained {
 		return !f.stopsNode() && f.Name != "do"
 	}
-	timed := func(w weighted) bool { return w.Event == t.explained && aboutTime.MatchString(w.Text) }
-	return strings.HasPrefix(f.Name, "clock") && !slices.ContainsFunc(t.told, timed)
+	i := slices.IndexFunc(t.told, func(w weighted) bool { return w.Event == t.explained && w.cause })
+	if i < 0 {
+		return false
+	}
+	rule := t.told[i]
+	isNamedClient := func(n record.Node) bool { return n.Client && slices.Contains(rule.Nodes, n.Name) }
+	return strings.HasPrefix(f.Name, "clock") && !aboutTime.MatchString(rule.Text) ||
+		t.betweenClients(f) && !slices.ContainsFunc(t.run.Nodes(), isNamedClient)
 }
 
 // rebooted tells of the last crash of a node, if its restart was between two events or shortly before.
