@@ -467,44 +467,6 @@ func hasNumber(body any, text string) bool {
 	return strings.Contains(fmt.Sprintf("%#v", body), fmt.Sprintf(":%#x", number(text)))
 }
 
-// acts are the wrong acts behind some known bugs, as their stories name them.
-var acts = map[string]string{
-	"app/failures-leak":           "goes on counting its failed request",
-	"shard/grows-across-regions":  "although it may only take those of its own",
-	"cache/waits-forever":         "instead of giving that up after 1s",
-	"devices/waits-forever":       "instead of asking again",
-	"lease/compares-clocks":       "because it compares its own clock",
-	"paxos/spare-waits":           "n2, a spare, hears of no leader and only waits",
-	"queue/beats-between-batches": "it has sent no heartbeat",
-	"quorum/forgets-own-writes":   "on a stale read without its own 42000",
-	"quorum/shares-substitute":    "as a substitute for one more replica",
-	"schema/changes-unit":         "new takes the stored price 1000 for cents",
-	"training/saves-late":         "the checkpoint of step 12, which arrives late",
-	"zab/commits-inherited":       "n3 commits its log up to entry 148 as soon as it leads",
-	"zab/counts-old-entries":      "n3 commits entry 342 of an older epoch",
-	"zab/refuses-winner":          "n3 refuses to follow n2",
-	"zab/strands-followers":       "no copy of its state",
-	"bank/pays-anew":              "asks for it again with a new ID",
-	"cache/shares-across-writes":  "n2 caches the row of k26 that it asked for at 0.79s, although it learned of a write of k26",
-	"chain/stubborn":              "stays with its own",
-	"devices/answers-early":       "although device 15 has not carried it out",
-	"dns/ignores-age":             "dns replaces plan 14 by plan 5 of n1, which is older",
-	"files/acks-alone":            "n2 acknowledges a write after 1 of the 3 disks of group 0",
-	"files/copies-primary":        "damaged data from the primary n6",
-	"files/ignores-intervals":     "goes on as the primary of group 4 in epoch 2",
-	"outbox/marks-first":          "relay notes that it has sent change",
-	"outbox/sends-in-parallel":    "relay has brought k19.0=6005 to index after k19.0=9008",
-	"paxos/accepts-old-ballots":   "accepts entry 313 of ballot 6 from n2, although it has promised ballot 14",
-	"replica/ignores-divergence":  "although their logs differ after entry",
-	"region/keeps-tail":           "eu should copy the orders of us, but keeps 9 others",
-	"region/not-fenced":           "eu sells, although its lease ended",
-	"saga/notes-late":             "orders had asked payment to serve order 29005 without a note",
-	"schema/overwrites-others":    "for new, which has only read revision",
-	"search/promotes-any-copy":    "n3 makes n2 the primary",
-	"training/forgets-momentum":   "without the momentum",
-	"training/forgets-position":   "with example 0, although 960",
-}
-
 // TestFailureClaims checks every sentence about the known bugs of all systems against the run that it
 // tells of.
 func TestFailureClaims(t *testing.T) {
