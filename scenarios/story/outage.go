@@ -288,7 +288,9 @@ func (o *outage) aftermath(first, last *fault) {
 	if slices.ContainsFunc(o.ops, func(op checker.Operation) bool { return late(op) && op.Outcome != checker.OutcomeOK }) {
 		still = "operations still fail"
 	}
-	failedBefore := func(op checker.Operation) bool { return op.Outcome != checker.OutcomeOK && time.Duration(op.Call) <= ended }
+	failedBefore := func(op checker.Operation) bool {
+		return op.Outcome != checker.OutcomeOK && time.Duration(op.Call) <= ended
+	}
 	if still != "operations still fail" || slices.ContainsFunc(all, failedBefore) { // else the failures begin only later
 		o.say(94, last.end, nil, "The fault ends, but %s.", still)
 	}
