@@ -3,6 +3,7 @@ package web
 import (
 	"encoding/json"
 	"errors"
+	"runtime"
 
 	"github.com/orrery-sim/orrery/internal/course"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -84,7 +85,8 @@ func (s *session) record(a Ask, send func(Part)) (*End, error) {
 	if s.last != nil {
 		s.last.stop()
 	}
-	s.last, s.lastAsk = nil, "" // a record is large
+	s.last, s.lastAsk = nil, ""
+	runtime.GC() // It is quick while nothing is alive. The run then reuses the memory of the last record.
 	r := newRecorder(send)
 	r.live = true
 	end, err := r.record(scenario, o)

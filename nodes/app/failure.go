@@ -23,7 +23,7 @@ const (
 )
 
 func kindOf(err error) kind {
-	if answer := new(statusError); errors.As(err, &answer) {
+	if answer, found := errors.AsType[*statusError](err); found {
 		return kind(strconv.Itoa(answer.status))
 	}
 	switch {
@@ -66,8 +66,8 @@ func (e *statusError) Error() string { return e.failure.Error() }
 func (e *statusError) Unwrap() error { return e.failure }
 
 func isFailure(err error) bool {
-	var failure *Failure
-	return err != nil && errors.As(err, &failure)
+	_, found := errors.AsType[*Failure](err)
+	return found
 }
 
 // kinds is a set of kinds. It can also have "5xx", or be "any".

@@ -57,13 +57,15 @@ func (o *outage) levels(node int, called string) map[string]*level {
 	if o.whole.Length() > 0 {
 		end = o.whole.To
 	}
+	named := func(name string) *level {
+		if levels[name] == nil {
+			levels[name] = &level{node: called, name: name}
+		}
+		return levels[name]
+	}
+	cores, inbox, disk := named("processes waiting for a core"), named("messages in the inbox"), named("disk operations in the queue")
 	visit := func(s *record.State) {
-		see := func(name string, value int) {
-			l := levels[name]
-			if l == nil {
-				l = &level{node: called, name: name}
-				levels[name] = l
-			}
+		see := func(l *level, value int) {
 			l.falls = l.falls || value < l.last
 			l.last = value
 			if s.Event <= o.calm {
@@ -72,12 +74,12 @@ func (o *outage) levels(node int, called string) map[string]*level {
 				l.now, l.event = value, s.Event
 			}
 		}
-		see("processes waiting for a core", s.WorkQueue)
-		see("messages in the inbox", s.Inbox)
-		see("disk operations in the queue", s.DiskQueue)
+		see(cores, s.WorkQueue)
+		see(inbox, s.Inbox)
+		see(disk, s.DiskQueue)
 		for _, f := range s.Fields {
 			if v, err := strconv.Atoi(f.Value); err == nil {
-				see(f.Name, v)
+				see(named(f.Name), v)
 			}
 		}
 	}
@@ -102,7 +104,11 @@ func (o *outage) requests() {
 		clients[n.Name] = n.Client
 	}
 	var calls, requests [2]int // before the trouble, and since then
-	o.run.Scan(o.first, true, func(e *sim.Event) bool {
+	for number := o.first; number <= o.last; number++ { // Scan would allocate each event
+		e, found := o.run.Event(number)
+		if !found {
+			break
+		}
 		part := 0
 		if e.Number > o.calm {
 			part = 1
@@ -113,8 +119,7 @@ func (o *outage) requests() {
 		case e.Kind == sim.KindSend && e.Call != 0 && !e.Answer:
 			requests[part]++
 		}
-		return e.Number < o.last
-	})
+	}
 	old, now := float64(requests[0])/float64(max(calls[0], 1)), float64(requests[1])/float64(max(calls[1], 1))
 	if old > 0 && now > factor*old {
 		o.worse = true
@@ -129,6 +134,10 @@ func (o *outage) requests() {
 // stuck tells of a number of a leader that had grown all the time, and does not grow any more.
 func (o *outage) stuck(x string) {
 	const often, long = 20, 3 * time.Second
+	role := o.role(x, o.run.Events())
+	if !leads(role) {
+		return
+	}
 	type growth struct {
 		steps, value int
 		event        uint64 // of the last step
@@ -154,8 +163,8 @@ func (o *outage) stuck(x string) {
 		})
 	}
 	for _, name := range slices.Sorted(maps.Keys(numbers)) {
-		if g := numbers[name]; g.steps > often && !g.falls && o.report.At-o.run.Time(g.event) > long && leads(o.role(x, o.run.Events())) {
-			o.say(93, g.event, nil, "%s, the %s, reaches %s=%d and stays there.", x, o.role(x, o.run.Events()), name, g.value)
+		if g := numbers[name]; g.steps > often && !g.falls && o.report.At-o.run.Time(g.event) > long {
+			o.say(93, g.event, nil, "%s, the %s, reaches %s=%d and stays there.", x, role, name, g.value)
 			return
 		}
 	}

@@ -310,10 +310,10 @@ func (r *Run) proc(name string) uint32 {
 func (w *watcher) sample(c *chunk, number uint64) {
 	for _, i := range w.dirty {
 		s := stateOf(w.nodes[i], number, c.entries[(number-1)%chunkSize].at, w.world.Now())
-		if old := w.states[i]; old == nil || !old.same(s) {
+		if old := w.states[i]; old == nil || !old.same(&s) {
 			s.share(old)
-			w.states[i] = s
-			c.changes = append(c.changes, change{i, s})
+			w.states[i] = new(s) // a copy, so that a state without news is not allocated
+			c.changes = append(c.changes, change{i, w.states[i]})
 		}
 	}
 	w.dirty = w.dirty[:0]

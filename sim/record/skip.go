@@ -52,7 +52,7 @@ func (rec *recorder) sampleAll(e *sim.Event) {
 	rec.addNodes()
 	c := rec.run.chunks[chunkOf(e.Number-1)]
 	for i, n := range rec.nodes {
-		s := stateOf(n, e.Number-1, e.At, e.At)
+		s := new(stateOf(n, e.Number-1, e.At, e.At))
 		if old := rec.states[i]; old == nil || !old.same(s) {
 			rec.states[i] = s
 			c.changes = append(c.changes, change{int16(i), s})

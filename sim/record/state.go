@@ -60,9 +60,9 @@ func (s *State) share(earlier *State) {
 }
 
 // stateOf reads the state of a node after an event. Since then, only the clock has moved.
-func stateOf(n *sim.Node, number uint64, at, now time.Duration) *State {
+func stateOf(n *sim.Node, number uint64, at, now time.Duration) State {
 	cores, busy := n.Cores()
-	s := &State{
+	s := State{
 		Event: number, At: now, Up: n.Up(), Paused: n.Paused(), Incarnation: n.Incarnation(), Fields: fields(n),
 		ClockError: n.ClockError(), ClockDrift: n.ClockDrift(), Cores: cores, Busy: busy, WorkQueue: n.WorkQueue(), Speed: n.Speed(),
 		Inbox: n.InboxQueue(), DiskUsed: n.Disk().Used(), DiskQueue: n.Disk().Queue(),
