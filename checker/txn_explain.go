@@ -98,7 +98,7 @@ func (t *txnHistory) sentence(c []hop) string {
 	}
 	const most = 5
 	if len(clauses) > most {
-		clauses = append(clauses[:most], fmt.Sprintf("and so on through %d transactions", len(c)))
+		clauses = append(clauses[:most], fmt.Sprintf("so on through %d transactions", len(c)))
 	}
 	return strings.Join(clauses, ", and ")
 }

@@ -39,7 +39,9 @@ func (r *Run) findEvidence(res *Result) {
 				res.Nodes = append(res.Nodes, v)
 			}
 		case Earlier:
-			res.Moments = append(res.Moments, Moment(v))
+			if v.Who != "" { // else it has not happened
+				res.Moments = append(res.Moments, Moment(v))
+			}
 		case checker.Operation:
 			res.Operations = append(res.Operations, v)
 		case interface{ Operation() workload.Op }:

@@ -218,7 +218,11 @@ func (c *caller) tries(p *sim.Proc, q *request, m Call, how terms) (checker.Valu
 			c.freePeer(tried[earlier], p.Elapsed(), err, again)
 			c.watch.notices(p, tried[earlier])
 		}
-		if !again || !c.ParallelRetries.allows(c.retrying-retrying, c.calling-1) || !c.budget.Spend() {
+		if !again || !c.ParallelRetries.allows(c.retrying-retrying, c.calling-1) {
+			return value, err
+		}
+		if !c.budget.Spend() {
+			c.watch.lacksBudget(p, c)
 			return value, err
 		}
 		c.retrying, retrying = c.retrying+1-retrying, 1
@@ -271,6 +275,7 @@ func (c *caller) choose(p *sim.Proc, key string, tried []*endpoint) *endpoint {
 func (c *caller) try(p *sim.Proc, q *request, m *Call, how terms, tried *[]*endpoint) (checker.Value, error) {
 	if c.throttle != nil && !c.throttle.Allow(p.Elapsed(), c.rand) {
 		c.stats.Throttled++
+		c.remark(p, "begins to reject its own calls of "+c.name+", because its throttle remembers too many that were not accepted")
 		return checker.Nil, ErrThrottled
 	}
 	if c.gate != nil {
@@ -329,6 +334,9 @@ func (c *caller) one(p *sim.Proc, m Call, to *endpoint, how terms) (checker.Valu
 	c.report(p, to.name, sent, err)
 	c.pool.done(to, began, p.Elapsed(), c.outcome(err))
 	c.watch.hears(p, to)
+	if to.ejected {
+		c.cluster.Remark(scenarios.Subject{}, to.out)
+	}
 	was := breaker.State
 	breaker.Record(began, p.Elapsed(), c.blames(err))
 	c.watch.opens(p, c, was, breaker.State, err)

@@ -219,7 +219,7 @@ func (w *watch) retried(p *sim.Proc, c *caller) {
 	w.retries[at]++
 	most := float64(c.reserve*p.Node().Incarnation()) + float64(float64(c.Budget)*float64(w.requests[at]))
 	if retries := w.retries[at]; float64(retries) > most {
-		format, args := "%s has made %d retries for %d requests to %s, but its retry budget allows %.0f", []any{at.machine, retries, w.requests[at], c.name, most}
+		format, args := "%s has made %d retries for %d requests to %s, but its retry budget allows %.0f", []any{at.machine, retries, w.requests[at], c.name, math.Floor(most)}
 		if n := w.budgets(c); n > 1 {
 			format, args = format+": %d sessions there have a budget each", append(args, n)
 		}

@@ -231,6 +231,23 @@ run: 5s`, nil)
 	}
 }
 
+// A proxy answers with its own status also if it asks every replica.
+func TestProxyAsksEveryReplica(t *testing.T) {
+	const text = `
+users: {outer.x: 20/s}
+services:
+  outer: {proxy: envoy, timeout: 0s, x: [{call: inner.x, tries: 2, retry-on: 502}]}
+  inner: {proxy: nginx, x: [every app.x]}
+  app: {replicas: 2, x: [fail 503]}
+run: 2s`
+	for on, retries := range map[string]bool{"500": false, "503": true} {
+		r, _ := execute(t, text, scenarios.Values{"routes.outer.x.retry-on": on})
+		if got := r.services[1].stats.Retries; got > 0 != retries {
+			t.Errorf("retry-on %s: %d retries", on, got)
+		}
+	}
+}
+
 // A proxy passes a status on, and a route is a knob.
 func TestChainOfProxies(t *testing.T) {
 	const text = `

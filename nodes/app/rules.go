@@ -18,6 +18,20 @@ func (w *watch) gives(p *sim.Proc, c *caller) {
 	if live > 0 && c.Panic > 0 {
 		c.cluster.Breach(p, "%s asks no replica of %s, since all %d look unhealthy. With less than %.0f%% healthy, it should ask any of them",
 			p.Node().Name(), c.name, live, float64(100*c.Panic))
+	} else if live > 0 {
+		c.remark(p, "asks no replica of "+c.name+", since all look unhealthy to it")
+	}
+}
+
+// remark notes what a machine does about the state of a service, for the story of an outage.
+func (r *run) remark(p *sim.Proc, text string) {
+	r.cluster.Remark(scenarios.Subject{}, scenarios.Now(p, text))
+}
+
+// lacksBudget is called when a caller would try again, but its retry budget is spent. That matters if another replica could answer.
+func (w *watch) lacksBudget(p *sim.Proc, c *caller) {
+	if c.pool.present() > 1 {
+		c.remark(p, "does not try a failed call of "+c.name+" again, because its retry budget is spent")
 	}
 }
 
@@ -32,9 +46,9 @@ func (w *watch) renews(p *sim.Proc, s *server, renewed Certificate) {
 // opens is called when a circuit breaker has counted the result of a call.
 func (w *watch) opens(p *sim.Proc, c *caller, was, is policy.State, err error) {
 	if was == policy.Closed && is == policy.Open {
-		c.cluster.Remark(scenarios.Subject{}, scenarios.Now(p, "opens its circuit breaker for "+c.name))
+		c.remark(p, "opens its circuit breaker for "+c.name)
 	}
-	if was != is && is == policy.Open && err == ErrLimited {
+	if was != is && is == policy.Open && err == ErrLimited && c.blames(err) {
 		c.cluster.Breach(p, "%s opens its circuit breaker for %s because of a rejected request, although a rate limit is no failure of %s", p.Node().Name(), c.name, c.name)
 	}
 }
@@ -42,20 +56,23 @@ func (w *watch) opens(p *sim.Proc, c *caller, was, is policy.State, err error) {
 // fallsBack is called when a step has failed, and another one replaces it.
 func (t *task) fallsBack(p *sim.Proc, failed, instead *branch) {
 	if failed.target != "" && instead.target != "" {
-		t.run.cluster.Remark(scenarios.Subject{}, scenarios.Now(p, "falls back to "+instead.target+", because "+failed.target+" fails"))
+		t.remark(p, "falls back to "+instead.target+", because "+failed.target+" fails")
 	}
 }
 
 // rejects is called when a replica rejects a request because its queue is full.
 func (w *watch) rejects(p *sim.Proc, t *task) {
-	sheddable := ""
+	sheddable, allCritical := "", len(t.inLine) > 0
 	for other := range t.inLine { // order-free: a minimum
+		allCritical = allCritical && other.request.priority > 0
 		if name := other.request.name; other.request.priority < 0 && (sheddable == "" || name < sheddable) {
 			sheddable = name
 		}
 	}
 	if t.request.priority > 0 && sheddable != "" {
 		t.run.cluster.Breach(p, "%s rejects %s, which is critical, and lets %s wait, which is sheddable", p.Node().Name(), t.request.name, sheddable)
+	} else if t.request.priority > 0 && allCritical {
+		t.remark(p, "rejects "+t.request.name+" although that is critical, because all requests in its full queue are critical too")
 	}
 }
 

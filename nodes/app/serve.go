@@ -302,7 +302,8 @@ func (t *task) act(p *sim.Proc, b *branch) error {
 		}
 		return t.proxy().answer(err, t.failure(err, b.target))
 	case actEvery:
-		return t.failure(t.callerOf(p, b).every(p, b.route, t.below(b), t.deadline), b.target)
+		err := t.callerOf(p, b).every(p, b.route, t.below(b), t.deadline)
+		return t.proxy().answer(err, t.failure(err, b.target))
 	}
 	return nil
 }

@@ -34,6 +34,7 @@ func (r remote) Write(p *sim.Proc, u Update, timeout time.Duration) error {
 type database struct {
 	*Tier
 	rows    map[string]Update // by key; rows that were never written are missing
+	reading map[string]int    // by key: the queries in progress, until the first overload
 	log     *kit.Journal[Update]
 	writing sim.Mutex // table and log have the writes in the same order
 	rand    *sim.Rand
@@ -41,7 +42,7 @@ type database struct {
 }
 
 func (t *Tier) bootDatabase(p *sim.Proc) {
-	d := &database{Tier: t, rows: map[string]Update{}, rand: p.Rand("service")}
+	d := &database{Tier: t, rows: map[string]Update{}, reading: map[string]int{}, rand: p.Rand("service")}
 	d.log = kit.OpenJournal(p, "log", func(u Update) { d.rows[u.Key] = u })
 	t.db = d
 	p.Show(func() []sim.Field {
@@ -61,10 +62,15 @@ func (d *database) row(key string) Row {
 func (d *database) serve(p *sim.Proc, request sim.Message) (any, error) {
 	d.pending++
 	d.Count.DatabasePeak = max(d.Count.DatabasePeak, d.pending)
+	defer func() { d.pending-- }()
+	if m, reads := request.Body.(Query); reads && d.overloaded == 0 {
+		d.reading[m.Key]++
+		defer func() { d.reading[m.Key]-- }()
+	}
 	if d.pending > d.MaxLoad && d.overloaded == 0 {
 		d.overloaded = p.World().Events()
+		d.overloads(p)
 	}
-	defer func() { d.pending-- }()
 	switch m := request.Body.(type) {
 	case Query:
 		d.Count.DatabaseReads++

@@ -97,9 +97,12 @@ func (n *node) now(p *sim.Proc) time.Duration {
 
 // find returns an entry that has not expired, or nil.
 func (n *node) find(p *sim.Proc, key string) *entry {
+	had := n.memory.entries[key] != nil
 	e := n.memory.get(n.now(p), key)
 	if e != nil {
 		n.rules.uses(p, e)
+	} else if had {
+		n.expired[key] = true
 	}
 	return e
 }
@@ -156,6 +159,7 @@ func (n *node) cache(p *sim.Proc, key string, row Row) {
 		n.Count.Evicted++
 	}
 	n.memory.entries[key].since = p.World().Now()
+	delete(n.expired, key)
 }
 
 // delete removes a key whose row was written.

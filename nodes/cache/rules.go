@@ -1,6 +1,9 @@
 package cache
 
 import (
+	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/scenarios"
@@ -76,4 +79,32 @@ func (c *Client) looks(p *sim.Proc, key, node string) string {
 		c.Breach(p, "%s still looks for %s on %s, although it has ejected that node", p.Node().Name(), key, node)
 	}
 	return node
+}
+
+// overloads is called when the database first has too many requests. It remarks why the cache has not answered most of them.
+func (d *database) overloads(p *sim.Proc) {
+	expired, absent, hottest := 0, 0, ""
+	for _, key := range slices.Sorted(maps.Keys(d.reading)) {
+		switch n := d.reading[key]; {
+		case d.expired[key]:
+			expired += n
+		case !d.row(key).Found && d.NegativeTTL == 0:
+			absent += n
+		}
+		if d.reading[key] > d.reading[hottest] {
+			hottest = key
+		}
+	}
+	text, most := "", func(n int) bool { return 2*n > d.pending }
+	switch {
+	case most(d.reading[hottest]) && !d.Leases:
+		text = fmt.Sprintf("gets %d queries for %s, because every client that misses it reads it, until the cache is filled", d.reading[hottest], hottest)
+	case most(expired) && !most(d.reading[hottest]):
+		text = fmt.Sprintf("gets %d queries for keys whose entries in the cache have expired", expired)
+	case most(absent):
+		text = fmt.Sprintf("gets %d queries for keys without a row. The cache stores nothing for these, so every read misses", absent)
+	default:
+		return
+	}
+	d.Remark(scenarios.Subject{}, scenarios.Now(p, text))
 }

@@ -116,6 +116,7 @@ type Tier struct {
 	nodes         map[string]*node // as booted last
 	before, after []string         // the rotation before and after a client first ejected a node
 	overloaded    uint64           // the event at which the database first had too many requests
+	expired       map[string]bool  // keys whose entry a reader has found expired, until they are cached again
 }
 
 // Place adds a cache tier to the world, in front of a database. If that is nil, it adds one on a separate
@@ -123,7 +124,7 @@ type Tier struct {
 func Place(c *scenarios.Cluster, database Store) *Tier {
 	t := &Tier{
 		Cluster: c, settings: kit.Settings[settings](c.Values), mutants: kit.Injected[mutants](c), store: database,
-		clients: map[string]*Client{}, nodes: map[string]*node{},
+		clients: map[string]*Client{}, nodes: map[string]*node{}, expired: map[string]bool{},
 	}
 	c.SetState(t)
 	for _, name := range c.Servers() {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -22,6 +23,7 @@ func (n *node) doubleSpend(p *sim.Proc, random *sim.Rand, coin string) {
 	goods, fork, confirmed := Payment{coin, "shop"}, n.head, false
 	secret := []Block{n.mine(random, fork, Payment{coin, n.name})}
 	n.accept(p, goods)
+	paid := scenarios.Now(p, "pays coin "+coin+" to shop, and secretly mines a chain in which it keeps that coin")
 	next := p.Elapsed() + n.work(random, n.Attacker)
 	for lead := 0; !confirmed || lead > hopeless; {
 		if !n.changed.WaitTimeout(p, next-p.Elapsed()) {
@@ -36,6 +38,8 @@ func (n *node) doubleSpend(p *sim.Proc, random *sim.Rand, coin string) {
 		}
 		if lead = len(secret) - (n.head.Height - fork.Height); confirmed && lead > 0 {
 			n.counts.Reversed.Part++
+			text := fmt.Sprintf("publishes its secret branch of %d blocks, which is longer than the public one of %d", len(secret), len(secret)-lead)
+			n.around.Remark(scenarios.Subject{Value: coin}, paid, scenarios.Now(p, text))
 			for _, b := range secret {
 				n.publish(p, b)
 			}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -51,6 +52,7 @@ func (s *server) coordinate(p *sim.Proc, steps []workload.Step) (any, error) {
 // decide writes the decision to commit to the disk. Without an entry, a transaction counts as aborted.
 func (s *server) decide(p *sim.Proc, id ID, members []string) {
 	if s.TellsEarly {
+		s.announced[id] = scenarios.Now(p, "tells the participants to commit a transaction before that decision is on its disk")
 		s.all(p, members, Decide{id, true}, 1)
 	}
 	s.write(p, entry{ID: id, Phase: Committed})

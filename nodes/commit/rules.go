@@ -16,6 +16,9 @@ func (s *server) ends(p *sim.Proc, id ID, phase Phase) {
 	if t := s.parts[id]; t != nil && t.phase == Prepared && s.Phases == 2 && id.Coordinator != s.name {
 		s.Breach(p, "%s aborts a transaction that it has voted for, although its coordinator %s has not decided to abort it", s.name, id.Coordinator)
 	}
+	if told, found := s.announced[id]; found {
+		s.Breach(p, "%s aborts the transaction of %v, since %s has no decision on its disk", s.name, told, told.Who)
+	}
 	s.aborted[id] = true
 }
 

@@ -86,9 +86,10 @@ type cluster struct {
 	messages  int // of the commit protocol
 	names     []string
 	clients   int
-	aborted   map[ID]bool      // seen from outside: some server has aborted it
-	decisions map[ID]decision  // the first one of each transaction, seen from outside
-	split     scenarios.Result // violated since a transaction ended in two ways
+	aborted   map[ID]bool              // seen from outside: some server has aborted it
+	announced map[ID]scenarios.Earlier // seen from outside: commits that were told before they were on a disk
+	decisions map[ID]decision          // the first one of each transaction, seen from outside
+	split     scenarios.Result         // violated since a transaction ended in two ways
 
 	servers map[string]*server // as booted last, seen from outside
 }
@@ -102,6 +103,7 @@ func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }
 
 func place(sc *scenarios.Cluster) {
 	c := &cluster{Cluster: sc, settings: kit.Settings[settings](sc.Values), mutants: kit.Injected[mutants](sc), names: sc.Servers(), decisions: map[ID]decision{}, aborted: map[ID]bool{}, split: scenarios.Result{Verdict: checker.OK}}
+	c.announced = map[ID]scenarios.Earlier{}
 	c.servers = map[string]*server{}
 	sc.SetState(c)
 	for _, name := range c.names {

@@ -78,6 +78,7 @@ func (t *producers) update(log []insync.Entry[logged]) {
 // produce appends an event, unless the partition has this or a later event of its producer. A producer has one
 // event in flight, so a gap in its numbers means another partition, or an event that it has given up.
 func (b *broker) produce(p *sim.Proc, shard int, m numbered) error {
+	b.takes(p, m.Event)
 	if len(b.Shards[shard].InSync) < b.MinInSync {
 		return sim.ErrUnavailable
 	}

@@ -30,6 +30,13 @@ func (c *cluster) fails(p *sim.Proc, e Event, partition int) {
 	}
 }
 
+// takes is called when a primary is asked to append an event.
+func (c *cluster) takes(p *sim.Proc, e Event) {
+	if !c.Flush {
+		c.Remark(e.subject(), scenarios.Now(p, fmt.Sprintf("takes %v, and will confirm it without waiting for any disk", e)))
+	}
+}
+
 // keeps is called when a consumer adds an event to the results that it will store.
 func (c *cluster) keeps(p *sim.Proc, e Event, processed bool) {
 	if !processed {

@@ -78,8 +78,21 @@ type version struct {
 	value checker.Value
 }
 
+// stamps is called when a write gets its timestamp. If the last write wins, a clock that is behind lets it lose.
+func (c *cluster) stamps(p *sim.Proc, key string, v Version) {
+	c.written[version{key, v.Value}] = v.Time
+	if last, known := c.confirmed[key]; known && last.Time > v.Time && c.Merge == "last-write" {
+		const text = "gives %s=%v a time from its own clock. That is %v before the time of the earlier %s=%v, which therefore wins"
+		by := record.Duration(time.Duration(last.Time - v.Time))
+		c.Remark(scenarios.Subject{Name: key, Value: v.Value.String()}, scenarios.Now(p, fmt.Sprintf(text, key, v.Value, by, key, last.Value)))
+	}
+}
+
 // confirms is called when a write is acknowledged.
 func (c *cluster) confirms(p *sim.Proc, key string, v Version) {
+	if v.after(c.confirmed[key]) {
+		c.confirmed[key] = v
+	}
 	c.demand(p, key, v, c.W)
 	if c.Sloppy && !c.wantsOverlap {
 		return

@@ -78,7 +78,12 @@ func (s *server) write(p *sim.Proc, m Write) {
 	if m.For == "" {
 		merged := merge(s.Merge, s.cells[m.Key], m.Cell)
 		if merged.sum() == s.cells[m.Key].sum() {
-			if !s.AcknowledgesFromMemory && !s.onDisk(m) {
+			switch {
+			case s.onDisk(m):
+			case s.AcknowledgesFromMemory:
+				s.Breach(p, "%s acknowledges %s=%v at once, because its memory has that or a newer value. Neither is on its disk yet",
+					s.name, m.Key, m.Cell.newest().Value)
+			default:
 				s.sync(p, m.Key)
 			}
 			return
@@ -157,7 +162,7 @@ func ask[T any](p *sim.Proc, s *server, to string, body any) (answer T, err erro
 // put sends a write to all N replicas, and returns when W have it. After an error, some of them may have it.
 func (s *server) put(p *sim.Proc, m Put) error {
 	m.Time, m.By = p.Now().UnixNano(), s.name
-	s.written[version{m.Key, m.Value}] = m.Time
+	s.stamps(p, m.Key, m.Version)
 	defer s.follow(m)()
 	taken := substitutes{}
 	g, w := sim.NewGroup[bool](p), Write{Key: m.Key, Cell: Cell{m.Version}}

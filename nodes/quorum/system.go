@@ -101,12 +101,15 @@ type cluster struct {
 	servers map[string]*server // seen from outside
 	written map[version]int64  // the timestamps of all writes, seen from outside
 
+	confirmed map[string]Version // by key: the newest that was acknowledged, seen from outside
+
 	wantsOverlap bool // the scenario checks reads-last-write, so a write that only substitutes have breaks a rule
 }
 
 func assemble(sc *scenarios.Cluster, s settings) *cluster {
 	names := sc.Servers()
 	c := &cluster{Cluster: sc, settings: s, names: names, place: kit.Ring(names, 64), servers: map[string]*server{}, written: map[version]int64{}}
+	c.confirmed = map[string]Version{}
 	c.copies = copies{holders: map[writeID][]string{}, verdict: ok}
 	for _, name := range names {
 		sc.World().Node(name, c.boot(name)).SetDisk(sim.DiskConfig{Sync: sim.Constant(c.Fsync)})

@@ -120,6 +120,8 @@ func (s *server) fetch(p *sim.Proc, f Fetch) Batch {
 	after := f.Log.Length
 	if common := s.Common(&f.Log); common < after && !s.IgnoresDivergence {
 		if s.CountsDivergentLog && leads() {
+			s.Breach(p, "%s counts the log of %s as an acknowledgement up to entry %d, although their logs differ after entry %d",
+				s.name, f.From, after, common)
 			s.acked[f.From] = max(s.acked[f.From], after)
 			s.advance(p)
 		}

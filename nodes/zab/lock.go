@@ -99,13 +99,17 @@ func (c *cluster) guard(p *sim.Proc) {
 		defer turn.Unlock()
 		if journal == nil { // most workloads take no lock
 			journal = kit.OpenJournal(p, "changes", note)
-			if c.ForgetsTokens {
+			if c.ForgetsTokens && len(last) > 0 {
+				c.Breach(p, "%s has the tokens of earlier changes on its disk, but forgets them after its restart", c.resource)
 				clear(last)
 			}
 		}
-		if c.Fencing && m.Token < last[m.Lock] && !c.IgnoresTokens {
-			c.counts.Fenced++
-			return false, nil
+		if c.Fencing && m.Token < last[m.Lock] {
+			if !c.IgnoresTokens {
+				c.counts.Fenced++
+				return false, nil
+			}
+			c.Breach(p, "%s accepts token %d of %s, although it has seen the newer token %d", c.resource, m.Token, request.From, last[m.Lock])
 		}
 		note(m)
 		journal.Append(m)

@@ -47,7 +47,7 @@ func (t *telling) breach(c *scenarios.Result) {
 	best := -1
 	for i := range t.report.Breaches() {
 		b := &t.report.Breaches()[i]
-		if end != 0 && b.Event > end || !t.run.Has(b.Event) {
+		if end != 0 && b.Event > end || !t.run.Has(b.Event) || t.isElsewhere(b.Text) {
 			continue
 		}
 		if write := assignment.FindStringSubmatch(b.Text); write != nil && len(c.Moments) > 0 && t.isOther(write[1], c) {
@@ -75,7 +75,7 @@ func (t *telling) breach(c *scenarios.Result) {
 	if top == nil {
 		return
 	}
-	t.because(99, top.Event, "%s.", t.focused(top.Text))
+	t.because(99, top.Event, "%s.", focused(top.Text, t.follows))
 	for _, m := range top.Earlier {
 		if m.Text != "" {
 			t.because(96, m.Event, "%s %s.", m.Who, m.Text)

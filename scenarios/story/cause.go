@@ -52,7 +52,7 @@ func cause(ctx context.Context, s scenarios.Sweep, seed uint64) string {
 			if strings.EqualFold(x.Text, b.Text+".") {
 				return x.Text
 			}
-			if x.Event == b.Event && strings.Contains(x.Text, "another key") { // see [telling.focused]
+			if strings.EqualFold(x.Text, focused(b.Text, told.Follows)+".") {
 				return b.Text + "."
 			}
 		}

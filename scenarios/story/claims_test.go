@@ -7,6 +7,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -15,6 +16,12 @@ var subjectClaims = []claim{
 	{`^\S+ (?:reads|adds \d+ to) (\S+), and \S+ answers (\d+), but the sum (?:can only be|must be between) (\d+)(?: and (\d+))?\.$`, wrongSum},
 	{`^\S+ raises (\S+) to (\d+) and gets a confirmation\.$`, raises},
 	{`^(?:Most of the|At first, most) failed operations end with the error "(.*)"\.$`, isCommonError},
+	{`^That answer breaks the promise that (.*)\.$`, breaksPromise},
+	{`^No order(.*) explains the results of (\d+) transactions: (.*)\.$`, hasNoOrder},
+	{`^([^:]+): a transaction of (\S+) (read .*)\.$`, readsAnomaly},
+	{`^(?:Most of the|At first, most) failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
+	{`^(?:Most of the|At first, most) failed operations are tried again until their time is up\.$`, triesUntilTimeout},
+	{`^\S+ reads (\S+) from \S+ and gets (\d+) elements?, without (\d+): a stale read\.$`, lacksElement},
 	{`^The objective "(.*)" is missed: it (.*)\.$`, missesObjective},
 	{`^(.*?)\b\S+'s (?:addition|\S+) of (\S+?)(?:=| to |\.$| )`, beginsVerdict},
 	{`^\d+ of \d+ acknowledged [a-z ]+\.$`, func(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
@@ -38,6 +45,79 @@ func wrongSum(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, par
 	}
 	got, from, to := number(part[2]), number(part[3]), max(number(part[3]), number(part[4]))
 	return least <= from && to <= most && (got < from || got > to)
+}
+
+// failedAt returns the check of the history that has failed at the event of a sentence, or nil.
+func failedAt(report *scenarios.Report, s scenarios.Sentence) *scenarios.Result {
+	for i := range report.Checks {
+		if c := &report.Checks[i]; c.Verdict == checker.Violated && c.Event == s.Event && len(c.Operations) > 0 {
+			return c
+		}
+	}
+	return nil
+}
+
+func breaksPromise(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	return slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
+		return c.Verdict == checker.Violated && c.Claim == part[1] && len(c.Operations) > 0 && c.Operations[0].ReturnEvent == s.Event
+	})
+}
+
+// hasNoOrder compares a sentence with the cycle of the verdict. An order is ruled out only together with what the cycle needs.
+func hasNoOrder(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	c := failedAt(report, s)
+	if c == nil || len(c.History.Violation.Cycle) == 0 {
+		return false
+	}
+	name := c.History.Violation.Anomaly
+	return len(c.Operations) == number(part[2]) && strings.Contains(name, part[3]) &&
+		strings.Contains(name, "-realtime") == strings.Contains(part[1], "real time") &&
+		strings.Contains(name, "-process") == strings.Contains(part[1], "own order")
+}
+
+func readsAnomaly(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	c := failedAt(report, s)
+	if c == nil {
+		return false
+	}
+	read, _, _ := strings.Cut(part[3], ",")
+	byClient := func(op checker.Operation) bool { return strings.HasPrefix(op.Client+".", part[2]+".") }
+	return strings.Contains(c.Reason, strings.ToLower(part[1])) && strings.Contains(c.Reason, read) && slices.ContainsFunc(c.Operations, byClient)
+}
+
+// waitsBehind checks that a process of an operation was woken by one of another operation.
+func waitsBehind(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	e, _ := r.Event(s.Event)
+	own, other := r.Context(e.Number).Root, r.Context(e.Cause).Root
+	return e.Kind == sim.KindWake && strings.Contains(part[1], e.Node) && own != 0 && other != 0 && own != other
+}
+
+func endsWithCrash(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	e, _ := r.Event(s.Event)
+	return e.Kind == sim.KindCrash && strings.Contains(part[1], e.Node)
+}
+
+func triesUntilTimeout(r *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
+	op, requests := returned(report, s.Event), map[uint64]int{}
+	isRetry := func(e *sim.Event) bool { // by the span of its operation
+		if e.Kind != sim.KindSend || e.Call == 0 || e.Answer || e.Span == 0 {
+			return false
+		}
+		requests[e.Span]++
+		return requests[e.Span] > 1
+	}
+	return op != nil && op.Outcome != checker.OutcomeOK && mostFailed(r, report, s.At, isRetry)
+}
+
+func lacksElement(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	read := returned(report, s.Event)
+	if read == nil || read.Key != part[1] {
+		return false
+	}
+	elements, _ := read.Output.Elems()
+	return len(elements) == number(part[2]) && slices.ContainsFunc(report.History().Ops, func(op checker.Operation) bool {
+		return op.Key == read.Key && op.Input.String() == part[3] && op.Return <= read.Call && !slices.Contains(elements, op.Input)
+	})
 }
 
 func raises(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {

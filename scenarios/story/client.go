@@ -65,7 +65,9 @@ func (t *telling) history(ops []checker.Operation) {
 	}
 	x := got.Peer // the node that gave the answer
 	w := t.missed(ops)
-	t.result(op, w, 100)
+	if t.result(op, w, 100); !t.isStale(op, w) && op.Op == "read" && t.claim != "" {
+		t.conclude(98, op.ReturnEvent, "That answer breaks the promise that %s.", t.claim)
+	}
 	from, keeper := op.CallEvent, ""
 	if w != nil {
 		from = w.CallEvent
@@ -276,6 +278,10 @@ func (t *telling) early(w *checker.Operation, reply *sim.Event, x string) string
 	crash := t.find(reply.Message, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == x })
 	if x == reply.Peer && crash != nil && t.find(reply.Message, reply.Call, func(e *sim.Event) bool { return synced(e, x) }) == nil {
 		return " before it is on disk"
+	}
+	isSync := func(e *sim.Event) bool { return synced(e, e.Node) }
+	if crash != nil && t.find(reply.Message, w.CallEvent, isSync) == nil && t.find(w.CallEvent, 1, isSync) != nil {
+		return " before it is on disk" // of any server
 	}
 	value, clients := written(w.Op, w.Input), map[string]bool{}
 	for _, n := range t.run.Nodes() {
@@ -518,7 +524,7 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 	got := brief(op.Output)
 	elements, isSet := op.Output.Elems()
 	switch {
-	case op.Op == "read" && isSet && news != nil && news.Op == "add" && !slices.Contains(elements, news.Input):
+	case op.Op == "read" && lacksAddition(op, news):
 		got, label = record.Count(len(elements), "element")+", without "+news.Input.String(), ": a stale read"
 	case op.Op == "read" && isSet:
 		got = record.Count(len(elements), "element")
@@ -538,6 +544,17 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 		return
 	}
 	t.say(weight, op.ReturnEvent, nil, "%s %s from %s and gets %s%s.", op.Client, does(op), from.Peer, got, label)
+}
+
+// isStale reports whether [telling.result] calls a read stale.
+func (t *telling) isStale(read, news *checker.Operation) bool {
+	return news != nil && (t.overwritten(read, news) || lacksAddition(read, news))
+}
+
+// lacksAddition reports whether a read has returned a set without the element that its news, which can be nil, adds.
+func lacksAddition(read, news *checker.Operation) bool {
+	elements, isSet := read.Output.Elems()
+	return isSet && news != nil && news.Op == "add" && !slices.Contains(elements, news.Input)
 }
 
 // overwritten reports whether the value that a read returned had been written, and then replaced,

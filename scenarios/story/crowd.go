@@ -112,7 +112,9 @@ func (t *telling) shift() bool {
 			if e.Number > first.Event {
 				part = 1
 			}
-			count[part][record.Name(e.Body)]++
+			if _, failed := e.Body.(error); !failed { // the name of its type means nothing to a reader
+				count[part][record.Name(e.Body)]++
+			}
 			all[part]++
 		}
 		return true

@@ -21,14 +21,32 @@ type draft struct {
 type weighted struct {
 	scenarios.Sentence
 	weight int
-	cause  bool // it comes before others of the same event
+	place  place
 }
+
+// place orders the sentences about one event.
+type place int
+
+const (
+	asCause place = iota - 1
+	asFact
+	asConclusion
+)
 
 // because is [draft.say] for something that a check has seen, which explains the other sentences about the same event.
 func (d *draft) because(weight int, event uint64, format string, args ...any) {
+	d.sayAt(asCause, weight, event, format, args...)
+}
+
+// conclude is [draft.say] for what follows from the other sentences about the same event.
+func (d *draft) conclude(weight int, event uint64, format string, args ...any) {
+	d.sayAt(asConclusion, weight, event, format, args...)
+}
+
+func (d *draft) sayAt(where place, weight int, event uint64, format string, args ...any) {
 	n := len(d.told)
 	if d.say(weight, event, nil, format, args...); len(d.told) > n {
-		d.told[n].cause = true
+		d.told[n].place = where
 	}
 }
 
@@ -104,18 +122,11 @@ func (d *draft) time(event uint64) time.Duration {
 func (d *draft) best() (told []scenarios.Sentence) {
 	slices.SortStableFunc(d.told, func(a, b weighted) int { return b.weight - a.weight })
 	best := d.told[:min(len(d.told), most)]
-	slices.SortStableFunc(best, func(a, b weighted) int { return cmp.Or(cmp.Compare(a.Event, b.Event), order(a.cause)-order(b.cause)) })
+	slices.SortStableFunc(best, func(a, b weighted) int { return cmp.Or(cmp.Compare(a.Event, b.Event), cmp.Compare(a.place, b.place)) })
 	for _, w := range best {
 		told = append(told, w.Sentence)
 	}
 	return told
-}
-
-func order(cause bool) int {
-	if cause {
-		return 0
-	}
-	return 1
 }
 
 // list joins names: "n1, n2 and n3". Of many, it names two.

@@ -18,6 +18,7 @@ var (
 	digits     = regexp.MustCompile(`\b\d+\b`)
 	assignment = regexp.MustCompile(`(\S+)=(\d+)\b`)
 	entry      = regexp.MustCompile(`\bentry \d+\b`)
+	promise    = regexp.MustCompile(`^(?:acknowledges|promises|votes|accepts|has committed|has aborted)\b`)
 	era        = regexp.MustCompile(`\b(?:term|epoch|ballot|view) \d+\b`)
 )
 
@@ -102,7 +103,7 @@ func (t *telling) isBystander(f *fault) bool {
 	if f.Event > t.explained {
 		return !f.stopsNode() && f.Name != "do"
 	}
-	i := slices.IndexFunc(t.told, func(w weighted) bool { return w.Event == t.explained && w.cause })
+	i := slices.IndexFunc(t.told, func(w weighted) bool { return w.Event == t.explained && w.place == asCause })
 	if i < 0 {
 		return false
 	}
@@ -204,7 +205,10 @@ func (t *telling) eras(c *scenarios.Result, begin uint64) (leaders []string) {
 // it had received the message with the numbers of the promise.
 func (t *telling) unsynced(m scenarios.Moment, until uint64) string {
 	numbers := digits.FindAllString(m.Text, -1)
-	if t.find(m.Event, until, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == m.Who }) == nil {
+	next := t.find(m.Event, until, func(e *sim.Event) bool {
+		return e.Kind == sim.KindCrash && e.Node == m.Who || synced(e, m.Who) && e.Arg > m.Event
+	})
+	if next == nil || next.Kind != sim.KindCrash || !promise.MatchString(m.Text) {
 		return ""
 	}
 	saved := false

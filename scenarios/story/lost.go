@@ -55,7 +55,9 @@ func (t *telling) lost(c *scenarios.Result) {
 	if c.Event == 0 {
 		t.end = w.ReturnEvent // nobody knows when it was lost; only faults until here can matter
 	}
-	t.causes(w.CallEvent, keeper, x)
+	if begin := t.causes(w.CallEvent, keeper, x); begin < w.CallEvent { // what the keeper has done about the fault
+		t.milestonesBetween(begin, reply.Number, 80, keeper)
+	}
 	if c.Event == 0 {
 		t.say(100, end, nil, "%s has never received %s=%v.", x, w.Key, value)
 		return

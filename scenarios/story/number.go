@@ -103,7 +103,7 @@ func (o *outage) requests() {
 	for _, n := range o.run.Nodes() {
 		clients[n.Name] = n.Client
 	}
-	var calls, requests [2]int // before the trouble, and since then
+	var calls, requests [2]int                          // before the trouble, and since then
 	for number := o.first; number <= o.last; number++ { // Scan would allocate each event
 		e, found := o.run.Event(number)
 		if !found {

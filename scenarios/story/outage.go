@@ -102,9 +102,12 @@ func (o *outage) missedObjective(c *scenarios.Result) {
 // commonError tells the error that most of the clients saw. It serves if their calls show no cause, as with programs.
 func (o *outage) commonError() {
 	count := map[string]int{}
+	for _, op := range o.all {
+		count[op.Error]++
+	}
 	for _, op := range o.ops {
-		if count[op.Error]++; op.Error != "" && 2*count[op.Error] > len(o.ops) {
-			o.say(86, op.ReturnEvent, nil, "%s failed operations end with the error %q.", o.most(), op.Error)
+		if op.Error != "" && 2*count[op.Error] > len(o.all) {
+			o.say(86, op.ReturnEvent, nil, "Most of the failed operations end with the error %q.", op.Error)
 			return
 		}
 	}
@@ -280,7 +283,10 @@ func (o *outage) overloaded(since time.Duration) bool {
 // (Bronson, Aghayev, Charapko and Zhu, "Metastable Failures in Distributed Systems", HotOS 2021).
 func (o *outage) aftermath(first, last *fault) {
 	ended, all := o.endOf(last), o.report.History().Ops
-	late := func(op checker.Operation) bool { return time.Duration(op.Call) > ended+scenarios.Gap }
+	next := slices.IndexFunc(o.telling.faults, func(f *fault) bool { return f.At >= ended }) // it explains later failures
+	late := func(op checker.Operation) bool {
+		return time.Duration(op.Call) > ended+scenarios.Gap && (next < 0 || time.Duration(op.Return) < o.telling.faults[next].At)
+	}
 	if !slices.ContainsFunc(o.ops, late) {
 		return
 	}

@@ -124,17 +124,19 @@ var outageClaims = []claim{
 			}
 			return true
 		})
-		const soon = 100 * time.Millisecond // less than any timeout
+		ends := e.Call != 0 && (e.Kind == sim.KindWake || e.Kind == sim.KindDeliver && e.Answer) // the caller gives up, or it is too late
+		const soon = 100 * time.Millisecond                                                      // less than any timeout
 		late := func(e *sim.Event) bool {
 			at, answered := answers[e.Number]
 			return e.Kind == sim.KindSend && e.Call != 0 && !e.Answer && slices.Contains(s.Nodes, e.Peer) && (!answered || at-e.At > soon)
 		}
-		return (strings.Contains(s.Text, "slow") || mostFailed(r, report, s.At, late)) && e.Kind == sim.KindWake && e.Call != 0 && strings.Contains(part[1], e.Peer)
+		return (strings.Contains(s.Text, "slow") || mostFailed(r, report, s.At, late)) && ends && strings.Contains(part[1], e.Peer)
 	}},
 	{`^(?:Most of the|At first, most) slow operations wait longest before they try again\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, _ []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindWake && strings.HasPrefix(e.Text, "Sleep")
 	}},
+	{`^(?:Most of the|At first, most) slow operations wait longest at (.*), behind other requests\.$`, waitsBehind},
 	{`^(?:Most of the|At first, most) slow operations wait longest for a timer of (\S+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindTimer && e.Node == part[1]

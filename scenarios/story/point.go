@@ -53,7 +53,8 @@ func (t *telling) remarks(about scenarios.Subject) {
 	byDesign := len(t.faults) == 0 && t.explained == 0 // then remarks about the whole system are all that can explain it
 	for _, r := range t.report.Remarks() {
 		same := r.About.Name == about.Name && (r.About.Value == "" || r.About.Value == about.Value)
-		if !same || about.Name == "" && !byDesign || r.Moments[0].Event > t.end || r.Moments[0].Event < begin {
+		isGeneral := r.About.Name == "" && r.About.Value == ""
+		if event := r.Moments[0].Event; !same || isGeneral && !byDesign && event != t.end || event > t.end || event < begin {
 			continue
 		}
 		for _, m := range r.Moments {
@@ -64,13 +65,25 @@ func (t *telling) remarks(about scenarios.Subject) {
 	}
 }
 
-// reaction tells the first remark about the system as a whole since the calm time, such as a fallback.
+// reaction tells a remark about the system as a whole since the calm time, such as a fallback: the last one before the first
+// operation has failed, or else the next one. If the trouble outlasts a fault, the remark can be as old as that fault.
 func (o *outage) reaction() {
+	begin := o.calm
+	if f := o.lastFault(0, o.run.Time(o.since), func(*fault) bool { return true }); f != nil {
+		begin = min(begin, f.Event)
+	}
+	var best *scenarios.Moment
 	for _, r := range o.report.Remarks() {
-		if m := r.Moments[0]; r.About.Name == "" && m.Event > o.calm && m.Event != o.explained && m.Event <= o.ops[len(o.ops)/2].ReturnEvent {
-			o.say(96, m.Event, nil, "%s %s.", m.Who, m.Text)
-			return
+		m := &r.Moments[0]
+		if r.About.Name != "" || m.Event <= begin || m.Event == o.explained || m.Event > o.ops[len(o.ops)/2].ReturnEvent {
+			continue
 		}
+		if best == nil || m.Event <= o.ops[0].ReturnEvent {
+			best = m
+		}
+	}
+	if best != nil {
+		o.say(96, best.Event, nil, "%s %s.", best.Who, best.Text)
 	}
 }
 

@@ -29,11 +29,30 @@ const (
 	late   = "does not answer in time"
 )
 
+// The waits of a slow operation that a [record.WaitTimer] stands for.
+const (
+	timer   = "for a timer"
+	backoff = "before they try again"
+	behind  = "behind other requests"
+)
+
+// retried is the reason of an operation whose client has spent its time on earlier tries.
+const retried = "are tried again until their time is up"
+
+// briefShare is the number of times that a call fits into its operation, if it is too brief to explain a timeout.
+const briefShare = 5
+
+// crashes is the reason of an operation whose server crashed while it waited for another.
+const crashes = "crashes"
+
 // unsent is the reason of an operation for which the client sent no request.
 const unsent = "send no request"
 
 // stops tells where most of the operations got stuck.
 func (o *outage) stops() {
+	if len(o.ops) == 1 { // "most" would read as a claim about the whole run
+		return
+	}
 	groups := map[string][]stop{}
 	for i := range o.ops {
 		s := o.stopOf(&o.ops[i])
@@ -77,10 +96,18 @@ func (o *outage) stopOf(op *checker.Operation) (s stop) {
 		}
 		if next != nil && next.Kind == record.SpanCall {
 			s = stop{next.Peer, strconv.Quote(next.Error), next.EndEvent}
-			if strings.HasPrefix(next.Error, "unfinished") { // the call outlasts the trace
+			if end, _ := o.run.Event(next.EndEvent); end.Kind == sim.KindCrash { // of the caller
+				s = stop{next.Node, crashes, next.EndEvent}
+			} else if strings.HasPrefix(next.Error, "unfinished") { // the call outlasts the trace
 				s = o.silent(next.Node, next.Peer, next.StartEvent, cmp.Or(op.ReturnEvent, next.StartEvent))
 			} else if next.Error == "" || next.Error == "timeout" {
 				s = o.silent(next.Node, next.Peer, next.StartEvent, next.EndEvent)
+			}
+			if s.why == late && briefShare*(at-next.Start) < root.Took() { // its time was spent before this call
+				s = stop{event: op.ReturnEvent}
+				if calls(under[root.ID]) > 1 {
+					s.why = retried
+				}
 			}
 			if s.why == cut && next.Node != root.Node && o.cutLinks(next.Node, s.event) >= o.cutLinks(next.Peer, s.event) {
 				s.node = next.Node // a server that cannot reach others
@@ -88,6 +115,16 @@ func (o *outage) stopOf(op *checker.Operation) (s stop) {
 		}
 	}
 	return s
+}
+
+// calls counts the calls among some spans.
+func calls(spans []*record.Span) (n int) {
+	for _, s := range spans {
+		if s.Kind == record.SpanCall {
+			n++
+		}
+	}
+	return n
 }
 
 // cutLinks counts the links of a node that are cut at an event. Of two nodes, the one with more is the one that is cut off.
@@ -114,8 +151,25 @@ func (o *outage) slowest(root *record.Span) (s stop) {
 	s = stop{top.Where, top.What.String(), steps[i].Event}
 	if e, ok := o.run.Event(s.event); ok && top.What == record.WaitTimeout && e.Peer != "" {
 		return o.silent(e.Node, e.Peer, e.Call, e.Number)
+	} else if ok && top.What == record.WaitTimer {
+		s.why = o.waitOf(&e, root)
 	}
 	return s
+}
+
+// waitOf says what an operation has waited for until an event that is no answer, no computation and no disk operation.
+func (o *outage) waitOf(e *sim.Event, root *record.Span) string {
+	switch other := o.run.Context(e.Cause).Root; {
+	case e.Kind == sim.KindTimer:
+		return timer
+	case strings.HasPrefix(e.Text, "Sleep") && e.Node == root.Node:
+		return backoff
+	case strings.HasPrefix(e.Text, "Sleep"):
+		return record.WaitTimer.String()
+	case other != 0 && other != root.Trace:
+		return behind
+	}
+	return record.WaitProcess.String()
 }
 
 // silent says why a node did not answer the request that another sent at an event, and waited for until the
@@ -177,12 +231,17 @@ func (o *outage) sayStops(group []stop, names []string) {
 			why = strings.NewReplacer("is ", "are ", "has ", "have ").Replace(why)
 		}
 		most(names, "%s operations time out at %s, which %s.", what, list(names), why)
-	case record.WaitTimer.String():
-		if e, _ := o.run.Event(first.event); e.Kind == sim.KindTimer {
-			most(nil, "slow operations wait longest for a timer of %s.", e.Node)
-			return
-		}
-		most(names, "slow operations wait longest before they try again.")
+	case retried:
+		most(nil, "failed operations %s.", why)
+	case crashes:
+		most(names, "failed operations are in progress at %s, and end with a crash there.", list(names))
+	case timer:
+		e, _ := o.run.Event(first.event)
+		most(nil, "slow operations wait longest %s of %s.", why, e.Node)
+	case backoff:
+		most(names, "slow operations wait longest %s.", why)
+	case behind:
+		most(names, "slow operations wait longest at %s, %s.", list(names), why)
 	default:
 		if why[0] == '"' {
 			most(names, "%s operations get the error %s from %s.", what, why, list(names))

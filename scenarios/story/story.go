@@ -131,7 +131,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		c.Nodes = c.Nodes[min(1, len(c.Nodes)):]
 	}
 	if c != nil {
-		c = t.incident(c)
+		c, t.claim = t.incident(c), c.Claim
 	}
 	t.follows = t.subjectOf(c)
 	about := cmp.Or(c, &scenarios.Result{})
@@ -175,6 +175,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		t.invariant(c)
 	}
 	if c != nil && !isAboutService(c) {
+		t.anomaly(c)
 		t.remarks(t.follows)
 		t.trigger(c)
 	}
@@ -218,15 +219,20 @@ type telling struct {
 	end    uint64 // the event of the failure
 	inside bool   // the servers broke a rule among themselves, so links to clients do not matter
 
+	claim     string // of the check that has failed
 	follows   scenarios.Subject
 	explained uint64 // the event at which a server broke a rule, or 0
 }
 
 // milestones tells the latest milestones of each node from an event on.
 func (t *telling) milestones(from uint64, weight int, nodes ...string) {
+	t.milestonesBetween(from, t.end, weight, nodes...)
+}
+
+func (t *telling) milestonesBetween(from, to uint64, weight int, nodes ...string) {
 	told := map[string]int{}
 	for _, m := range slices.Backward(t.report.Timeline) {
-		if slices.Contains(nodes, m.Who) && m.Event >= from && m.Event <= t.end && told[m.Who] < 2 {
+		if slices.Contains(nodes, m.Who) && m.Event >= from && m.Event <= to && told[m.Who] < 2 {
 			t.say(weight-5*told[m.Who], m.Event, nil, "%s %s.", m.Who, m.Text)
 			told[m.Who]++
 		}

@@ -25,6 +25,9 @@ func (t *telling) subjectOf(c *scenarios.Result) (s scenarios.Subject) {
 	s.Name = c.Operations[0].Key
 	if steps := stepsOf(c.Operations[0].Input); s.Name == "" && len(steps) > 0 {
 		s.Name = sharedKey(steps, c.Operations[1:])
+		if i := slices.IndexFunc(steps, func(x step) bool { return slices.Contains(words(c.Reason), x.key) }); i >= 0 {
+			s.Name = steps[i].key // the anomaly is about this one
+		}
 	}
 	for _, op := range c.Operations {
 		if op.Key != c.Operations[0].Key || len(s.Operations) == most {
@@ -51,7 +54,7 @@ func sharedKey(steps []step, others []checker.Operation) string {
 }
 
 // identified finds a thing that has the input of an operation as its ID.
-var identified = regexp.MustCompile(`\b(?:order|coin|command|payment) (\d+)\b`)
+var identified = regexp.MustCompile(`\b(?:order|coin|command|payment) ([A-Z]?\d+)\b`)
 
 // subjectIn returns the write, the order or the like, or else the first key of the history that a text names.
 func (t *telling) subjectIn(text string) scenarios.Subject {
@@ -67,16 +70,27 @@ func (t *telling) subjectIn(text string) scenarios.Subject {
 			return scenarios.Subject{Name: word}
 		}
 	}
+	if id != nil { // no client has asked for it
+		return scenarios.Subject{Value: id[1]}
+	}
 	return scenarios.Subject{}
 }
 
 // numberedKey finds a key of the built-in workloads, with its value if it has one.
 var numberedKey = regexp.MustCompile(`\bk\d+(=\d+)?\b`)
 
+// isElsewhere reports whether a text names keys several times, but not the one that the story follows. So it cannot be
+// told without them.
+func (t *telling) isElsewhere(text string) bool {
+	key := t.follows.Name
+	followsWrite := key != "" && t.follows.Value != "" && numberedKey.FindString(key) == key
+	return followsWrite && len(numberedKey.FindAllString(text, -1)) > 1 && !slices.Contains(words(text), key)
+}
+
 // focused returns a text without its key, if that is not the one that the story follows.
-func (t *telling) focused(text string) string {
+func focused(text string, follows scenarios.Subject) string {
 	found := numberedKey.FindAllString(text, -1)
-	if len(found) != 1 || !numberedKey.MatchString(t.follows.Name) || slices.Contains(words(text), t.follows.Name) {
+	if len(found) != 1 || !numberedKey.MatchString(follows.Name) || slices.Contains(words(text), follows.Name) {
 		return text
 	}
 	if assignment.MatchString(found[0]) {

@@ -60,6 +60,10 @@ func (s *Server[E]) vote(p *sim.Proc, v Vote) (any, error) {
 	}
 	follows := p.Elapsed()-s.heard < s.config.Silence && s.master != v.From
 	if v.Term <= s.term || !s.config.FollowsTwoMasters && (s.accepted.After(v.Newer) || v.Try && follows) {
+		if v.Term-1 > max(s.seen, s.term) && !follows {
+			s.config.Breach(p, "%s rejects %s and does not learn its term %d. So its own terms stay too old to win that server's vote",
+				s.name, v.From, v.Term-1)
+		}
 		return nil, sim.ErrUnavailable
 	}
 	if forgets := s.config.ForgetsOwnVote && v.From == s.name; !v.Try && !forgets {

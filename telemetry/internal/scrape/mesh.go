@@ -49,7 +49,7 @@ func (s *Scraper) readMesh(r *Result) {
 		return
 	}
 	e := r.exporter(s.every, meshNames)
-	e.allow("response_code", "0", "200", "429", "500", "503", "504")
+	e.allow("response_code", "0", "200", "429", "500", "502", "503", "504")
 	e.allow("response_flags", "-", "DC", "UC", "UF", "UH", "UO", "UT")
 	for _, key := range s.calls.keys {
 		reporter, from, in := "source", r.namespace(key.source), r.namespace(key.service)
