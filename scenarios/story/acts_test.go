@@ -58,6 +58,14 @@ func TestNoAftermathOfTheNextFault(t *testing.T) {
 	}
 }
 
+// Most failures of this run come before its first success, and have another error than the later ones.
+func TestMostIsEarned(t *testing.T) {
+	told := story.Of(recorded(t, "app/storm-policies", scenarios.Options{Seed: 5, Mutant: "probes-ignored"})).String()
+	if !strings.Contains(told, "After the start, most failed operations") {
+		t.Error(told)
+	}
+}
+
 // A circuit breaker can open when a rate limit has rejected a call, without blaming that call.
 func TestNoBreachWithoutABug(t *testing.T) {
 	if _, report := recorded(t, "app/limit-local", scenarios.Options{Seed: 2832}); len(report.Breaches()) > 0 {

@@ -15,12 +15,12 @@ import (
 var subjectClaims = []claim{
 	{`^\S+ (?:reads|adds \d+ to) (\S+), and \S+ answers (\d+), but the sum (?:can only be|must be between) (\d+)(?: and (\d+))?\.$`, wrongSum},
 	{`^\S+ raises (\S+) to (\d+) and gets a confirmation\.$`, raises},
-	{`^(?:Most of the|At first, most) failed operations end with the error "(.*)"\.$`, isCommonError},
+	{`^(?:Most of the|At first, most|After the start, most) failed operations end with the error "(.*)"\.$`, isCommonError},
 	{`^That answer breaks the promise that (.*)\.$`, breaksPromise},
 	{`^No order(.*) explains the results of (\d+) transactions: (.*)\.$`, hasNoOrder},
 	{`^([^:]+): a transaction of (\S+) (read .*)\.$`, readsAnomaly},
-	{`^(?:Most of the|At first, most) failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
-	{`^(?:Most of the|At first, most) failed operations are tried again until their time is up\.$`, triesUntilTimeout},
+	{`^(?:Most of the|At first, most|After the start, most) failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
+	{`^(?:Most of the|At first, most|After the start, most) failed operations are tried again until their time is up\.$`, triesUntilTimeout},
 	{`^\S+ reads (\S+) from \S+ and gets (\d+) elements?, without (\d+): a stale read\.$`, lacksElement},
 	{`^The objective "(.*)" is missed: it (.*)\.$`, missesObjective},
 	{`^(.*?)\b\S+'s (?:addition|\S+) of (\S+?)(?:=| to |\.$| )`, beginsVerdict},
@@ -127,7 +127,8 @@ func raises(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part 
 
 func isCommonError(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 	op := returned(report, s.Event)
-	return op != nil && op.Error == part[1] && len(report.Errors) > 0 && report.Errors[0].Error == part[1]
+	isCommonest := len(report.Errors) > 0 && report.Errors[0].Error == part[1]
+	return op != nil && op.Error == part[1] && (isCommonest || !strings.HasPrefix(s.Text, "Most"))
 }
 
 func missesObjective(_ *record.Run, report *scenarios.Report, _ scenarios.Sentence, part []string) bool {

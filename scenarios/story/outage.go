@@ -102,21 +102,26 @@ func (o *outage) missedObjective(c *scenarios.Result) {
 // commonError tells the error that most of the clients saw. It serves if their calls show no cause, as with programs.
 func (o *outage) commonError() {
 	count := map[string]int{}
-	for _, op := range o.all {
+	for _, op := range o.ops {
 		count[op.Error]++
 	}
 	for _, op := range o.ops {
-		if op.Error != "" && 2*count[op.Error] > len(o.all) {
-			o.say(86, op.ReturnEvent, nil, "Most of the failed operations end with the error %q.", op.Error)
+		if n := count[op.Error]; op.Error != "" && 2*n > len(o.ops) {
+			o.say(86, op.ReturnEvent, nil, "%s failed operations end with the error %q.", o.most(n), op.Error)
 			return
 		}
 	}
 }
 
-// most begins a sentence about most of the sample.
-func (o *outage) most() string {
-	if o.partial {
+// most begins a sentence about some operations that are most of the sample. They are most of all only if the others cannot
+// outnumber them: those after the window, and those of a phase before the first success of the run.
+func (o *outage) most(n int) string {
+	isMostOf := func(all int) bool { return 2*n*len(o.all) > len(o.ops)*all }
+	switch {
+	case !isMostOf(len(o.all) + o.unseen):
 		return "At first, most"
+	case o.phase != nil && !isMostOf(o.phase.Unsuccessful()):
+		return "After the start, most"
 	}
 	return "Most of the"
 }

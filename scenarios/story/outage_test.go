@@ -79,7 +79,7 @@ var outageClaims = []claim{
 			return op.ReturnEvent == s.Event && op.Outcome == checker.OutcomeOK && op.Op == part[1] && op.Client == part[2]
 		})
 	}},
-	{`^(?:Most of the|At first, most) (?:failed|slow) operations time out at (.*), which (?:is|are|has|have) (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) (?:failed|slow) operations time out at (.*), which (?:is|are|has|have) (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		if strings.Contains(s.Text, "failed") && !mostFailed(r, report, s.At, func(e *sim.Event) bool {
 			caller := part[2] == "cut off" && slices.Contains(s.Nodes, e.Node) // a server that cannot reach others
@@ -106,16 +106,16 @@ var outageClaims = []claim{
 		}
 		return state.Up
 	}},
-	{`^(?:Most of the|At first, most) (?:failed|slow) operations get the error (".*") from (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) (?:failed|slow) operations get the error (".*") from (.*)\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		err, _ := e.Body.(error)
 		return err != nil && strconv.Quote(err.Error()) == part[1] && strings.Contains(part[2], e.Peer) && mostGet(r, report, s.At, err.Error())
 	}},
-	{`^(?:Most of the|At first, most) slow operations wait longest at (.*) \((.*)\)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) slow operations wait longest at (.*) \((.*)\)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return strings.Contains(part[1], e.Node)
 	}},
-	{`^(?:Most of the|At first, most) (?:failed|slow) operations get no answer from (.*) in time\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) (?:failed|slow) operations get no answer from (.*) in time\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		answers := map[uint64]time.Duration{}
 		r.Scan(1, true, func(e *sim.Event) bool {
@@ -132,16 +132,16 @@ var outageClaims = []claim{
 		}
 		return (strings.Contains(s.Text, "slow") || mostFailed(r, report, s.At, late)) && ends && strings.Contains(part[1], e.Peer)
 	}},
-	{`^(?:Most of the|At first, most) slow operations wait longest before they try again\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, _ []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) slow operations wait longest before they try again\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, _ []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindWake && strings.HasPrefix(e.Text, "Sleep")
 	}},
-	{`^(?:Most of the|At first, most) slow operations wait longest at (.*), behind other requests\.$`, waitsBehind},
-	{`^(?:Most of the|At first, most) slow operations wait longest for a timer of (\S+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) slow operations wait longest at (.*), behind other requests\.$`, waitsBehind},
+	{`^(?:Most of the|At first, most|After the start, most) slow operations wait longest for a timer of (\S+)\.$`, func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
 		e, _ := r.Event(s.Event)
 		return e.Kind == sim.KindTimer && e.Node == part[1]
 	}},
-	{`^(?:Most of the|At first, most) failed operations send no request\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
+	{`^(?:Most of the|At first, most|After the start, most) failed operations send no request\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, _ []string) bool {
 		i := slices.IndexFunc(report.History().Ops, func(op checker.Operation) bool { return op.ReturnEvent == s.Event })
 		spans, _ := r.Trace(report.History().Ops[i].CallEvent)
 		return !slices.ContainsFunc(spans, func(s *record.Span) bool { return s.Kind == record.SpanCall })

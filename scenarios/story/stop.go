@@ -216,7 +216,7 @@ func (o *outage) sayStops(group []stop, names []string) {
 		o.follows.Name = names[0]
 	}
 	most := func(nodes []string, format string, args ...any) {
-		o.say(90, first.event, nodes, "%s %s", o.most(), fmt.Sprintf(format, args...))
+		o.say(90, first.event, nodes, "%s %s", o.most(len(group)), fmt.Sprintf(format, args...))
 	}
 	switch why := first.why; why {
 	case "":

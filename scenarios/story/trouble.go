@@ -23,7 +23,7 @@ type trouble struct {
 	success *checker.Operation   // the first success after the outage, if any
 
 	window
-	partial bool // most of the operations come after the window
+	unseen int // operations that come after the window
 }
 
 // window is the part of a run that a story looks at.
@@ -209,7 +209,7 @@ func (t *trouble) chooseWindow(report *scenarios.Report) {
 	limit := cmp.Or(oldest.ReturnEvent, oldest.CallEvent) + min(max(report.Events/share, smallest), largest)
 	all := len(t.all)
 	t.all = slices.DeleteFunc(t.all, func(op *checker.Operation) bool { return max(op.CallEvent, op.ReturnEvent) > limit })
-	t.partial = 2*len(t.all) <= all
+	t.unseen = all - len(t.all)
 	t.first = eventBefore(report, begin-margin)
 	include := func(op *checker.Operation) {
 		t.last = max(t.last, cmp.Or(op.ReturnEvent, report.Events))
