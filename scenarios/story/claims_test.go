@@ -11,16 +11,19 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
+// most matches the beginning of a sentence about a majority.
+const most = `^(?:Most of the|At first, most|After the start, most) `
+
 // subjectClaims are the sentences about counters, objectives and the operations of verdicts.
 var subjectClaims = []claim{
 	{`^\S+ (?:reads|adds \d+ to) (\S+), and \S+ answers (\d+), but the sum (?:can only be|must be between) (\d+)(?: and (\d+))?\.$`, wrongSum},
 	{`^\S+ raises (\S+) to (\d+) and gets a confirmation\.$`, raises},
-	{`^(?:Most of the|At first, most|After the start, most) failed operations end with the error "(.*)"\.$`, isCommonError},
+	{most + `failed operations end with the error "(.*)"\.$`, isCommonError},
 	{`^That answer breaks the promise that (.*)\.$`, breaksPromise},
 	{`^No order(.*) explains the results of (\d+) transactions: (.*)\.$`, hasNoOrder},
 	{`^([^:]+): a transaction of (\S+) (read .*)\.$`, readsAnomaly},
-	{`^(?:Most of the|At first, most|After the start, most) failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
-	{`^(?:Most of the|At first, most|After the start, most) failed operations are tried again until their time is up\.$`, triesUntilTimeout},
+	{most + `failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
+	{most + `failed operations are tried again until their time is up\.$`, triesUntilTimeout},
 	{`^\S+ reads (\S+) from \S+ and gets (\d+) elements?, without (\d+): a stale read\.$`, lacksElement},
 	{`^The objective "(.*)" is missed: it (.*)\.$`, missesObjective},
 	{`^(.*?)\b\S+'s (?:addition|\S+) of (\S+?)(?:=| to |\.$| )`, beginsVerdict},
@@ -82,7 +85,8 @@ func readsAnomaly(_ *record.Run, report *scenarios.Report, s scenarios.Sentence,
 	}
 	read, _, _ := strings.Cut(part[3], ",")
 	byClient := func(op checker.Operation) bool { return strings.HasPrefix(op.Client+".", part[2]+".") }
-	return strings.Contains(c.Reason, strings.ToLower(part[1])) && strings.Contains(c.Reason, read) && slices.ContainsFunc(c.Operations, byClient)
+	isVerdict := strings.Contains(c.Reason, strings.ToLower(part[1])) && strings.Contains(c.Reason, read)
+	return isVerdict && slices.ContainsFunc(c.Operations, byClient)
 }
 
 // waitsBehind checks that a process of an operation was woken by one of another operation.
