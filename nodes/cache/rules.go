@@ -95,16 +95,14 @@ func (d *database) overloads(p *sim.Proc) {
 			hottest = key
 		}
 	}
-	text, most := "", func(n int) bool { return 2*n > d.pending }
+	text, most := fmt.Sprintf("is built for %d requests at once", d.MaxLoad), func(n int) bool { return 2*n > d.pending }
 	switch {
 	case most(d.reading[hottest]) && !d.Leases:
-		text = fmt.Sprintf("gets %d queries for %s, because every client that misses it reads it, until the cache is filled", d.reading[hottest], hottest)
+		text += fmt.Sprintf(", but every client that misses %s reads it there", hottest)
 	case most(expired) && !most(d.reading[hottest]):
-		text = fmt.Sprintf("gets %d queries for keys whose entries in the cache have expired", expired)
+		text += ", but many entries of the cache have expired together"
 	case most(absent):
-		text = fmt.Sprintf("gets %d queries for keys without a row. The cache stores nothing for these, so every read misses", absent)
-	default:
-		return
+		text += ", but most queries are for keys without a row, which are never cached"
 	}
 	d.Remark(scenarios.Subject{}, scenarios.Now(p, text))
 }

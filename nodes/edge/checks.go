@@ -77,7 +77,8 @@ func judgeSettings(r *scenarios.Run) scenarios.Result {
 		}
 		for i, has := range []Setting{c.sites[site].setting, c.twins[site].setting, c.open[site].Setting} {
 			if newer(has, want.Setting) != has {
-				return scenarios.Violated("%s has setting %s for %s, although %s was acknowledged at %v", []string{site, c.cloud, "the valve"}[i], has.Open, site, want.Open, short(want.at))
+				return scenarios.Violated("%s has setting %s of version %d for %s, although %s of version %d was acknowledged at %v",
+					[]string{site, c.cloud, "the valve"}[i], has.Open, has.Number, site, want.Open, want.Number, short(want.at))
 			}
 		}
 	}

@@ -22,6 +22,6 @@ func (c *cloud) takes(p *sim.Proc, m Report, e entry) {
 		}
 	}
 	if newer(t.setting, m.Setting) != newer(t.setting, e.Setting) {
-		c.around.Breach(p, "the cloud ignores the newer setting that an operator has made at %s, and keeps its own", m.Site)
+		c.around.Breach(p, "the cloud ignores the newer setting %s, which an operator has made at %s, and keeps its own", m.Setting.Open, m.Site)
 	}
 }

@@ -54,8 +54,7 @@ func (s *session) after(server string) string {
 func (s *session) renew(p *sim.Proc) {
 	clear(s.locks)
 	if s.LeavesOrphans {
-		s.Breach(p, "%s does not know whether it still has a key in the queue of a lock. It keeps its session, so such a key blocks that lock",
-			p.Node().Name())
+		s.Breach(p, "%s keeps its session, although it may have left a key in a queue. Such a key blocks that lock", p.Node().Name())
 		return
 	}
 	old, client := s.name, s.Client

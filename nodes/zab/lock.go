@@ -37,6 +37,7 @@ func (s *session) acquire(p *sim.Proc, queue string, deadline time.Duration) che
 			s.Target = s.after(s.Target)
 			p.Sleep(s.Tick)
 		case i == 0:
+			s.holds(p, Use{queue, a.At.Index})
 			return checker.OutcomeOK
 		case i < 0: // the session has expired meanwhile
 			s.renew(p)

@@ -59,6 +59,17 @@ type writer struct {
 	at     scenarios.Earlier
 }
 
+func (c *cluster) watchLocks() {
+	c.writers, c.holders = map[string]writer{}, map[Use]scenarios.Earlier{}
+}
+
+// holds is called when a client has got a lock.
+func (c *cluster) holds(p *sim.Proc, lock Use) {
+	if c.holders != nil {
+		c.holders[lock] = scenarios.Now(p, fmt.Sprintf("gets the lock %s with token %d", lock.Lock, lock.Token))
+	}
+}
+
 // changes is called for every change of the resource, with or without fencing.
 func (c *cluster) changes(p *sim.Proc, client string, m Use) {
 	if c.writers == nil {
@@ -67,6 +78,10 @@ func (c *cluster) changes(p *sim.Proc, client string, m Use) {
 	if last, known := c.writers[m.Lock]; known && (last.client != client || last.token != m.Token) {
 		p.Chance("one-writer")
 		if m.Token <= last.token {
+			if got, known := c.holders[m]; known && !c.Fencing {
+				text := "checks no tokens, so it accepts a change by " + client + ", whose session has lost the lock meanwhile"
+				c.Remark(scenarios.Subject{}, scenarios.Now(p, text), got)
+			}
 			last.at.Text = fmt.Sprintf("accepts a change by %s with token %d", last.client, last.token)
 			p.Fail("one-writer", "%s changes what %s protects with token %d, after %s did with token %d at %v",
 				client, m.Lock, m.Token, last.client, last.token, last.at)

@@ -32,7 +32,7 @@ var System = &scenarios.System{
 		Name: "one-writer", Claim: "once a holder of a lock has changed the resource, older holders change nothing",
 		Chance:  "change after one by another holder",
 		Applies: func(r *scenarios.Run) bool { return r.Workload.Model() == "lock" },
-		Watch:   func(r *scenarios.Run) { of(r.Cluster).writers = map[string]writer{} },
+		Watch:   func(r *scenarios.Run) { of(r.Cluster).watchLocks() },
 	}),
 	Mutants: kit.Mutants[mutants](),
 	Roles: kit.Roles(
@@ -99,7 +99,8 @@ type cluster struct {
 	counts   counts
 	clients  int
 
-	writers map[string]writer // by lock; nil unless the scenario checks one-writer
+	writers map[string]writer         // by lock; nil unless the scenario checks one-writer
+	holders map[Use]scenarios.Earlier // when a client has got a lock; likewise
 }
 
 func of(c *scenarios.Cluster) *cluster { return c.State().(*cluster) }

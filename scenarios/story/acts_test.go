@@ -13,12 +13,13 @@ import (
 func TestMechanisms(t *testing.T) {
 	cases := []struct{ scenario, says string }{
 		{"chain/double-spend", "secretly mines a chain"},
-		{"cache/stampede-unprotected", "every client that misses it reads it"},
-		{"cache/avalanche", "whose entries in the cache have expired"},
+		{"cache/stampede-unprotected", "every client that misses k0 reads it"},
+		{"cache/avalanche", "entries of the cache have expired"},
 		{"cache/penetration", "for keys without a row"},
 		{"quorum/slow-clock", "which therefore wins"},
-		{"quorum/not-linearizable", "That answer breaks the promise"},
+		{"quorum/not-linearizable", ": the check linearizable fails"},
 		{"queue/unflushed", "without waiting for any disk"},
+		{"zab/paused-holder", "whose session has lost the lock"},
 		{"replica/fallback", "stops waiting for replicas"},
 		{"txn/causal-reverse", "No order that agrees with real time"},
 		{"app/shed-all-critical", "all requests in its full queue are critical"},
@@ -46,6 +47,14 @@ func TestWaitBehindOthers(t *testing.T) {
 	r, report := recorded(t, "app/hedging-off", scenarios.Options{Seed: 3503})
 	told := story.Of(r, report)
 	if s := told.Sentences[0]; !strings.Contains(s.Text, "behind other requests") || !holds(r, report, s) {
+		t.Error(told)
+	}
+}
+
+// Of two crashes, the first one after the write has lost it. A correct database would have only the last write before that.
+func TestCrashThatLosesAWrite(t *testing.T) {
+	told := story.Of(recorded(t, "cache/database-crash", scenarios.Options{Seed: 6622, Mutant: "unsynced"})).String()
+	if !strings.Contains(told, "3.00s  db crashes") || !strings.Contains(told, "db restarts without k0=9004") {
 		t.Error(told)
 	}
 }
@@ -97,7 +106,7 @@ var acts = map[string]string{
 	"txn/forgets-reads":               "explains the results of",
 	"zab/ignores-tokens":              "although it has seen the newer token",
 	"zab/forgets-tokens":              "forgets them after its restart",
-	"zab/leaves-orphans":              "such a key blocks that lock",
+	"zab/leaves-orphans":              "Such a key blocks that lock",
 	"bank/pays-anew":                  "asks for it again with a new ID",
 	"cache/shares-across-writes":      "n2 caches the row of k26 that it asked for at 0.79s, although it learned of a write of k26",
 	"chain/stubborn":                  "stays with its own",

@@ -11,7 +11,8 @@ import (
 // breaches, it tells the one that shares the most with the failure: its operation, or names and numbers in the verdict.
 func (t *telling) breach(c *scenarios.Result) {
 	begin, end, roots, about := uint64(0), c.Event, map[uint64]int{}, slices.Clone(c.Nodes)
-	if t.follows.Name != "" && len(c.Operations) > 0 && c.Operations[0].Key == "" { // transactions
+	ofTransactions := len(c.Operations) > 0 && c.Operations[0].Key == ""
+	if t.follows.Name != "" && ofTransactions {
 		about = append(about, t.follows.Name)
 	}
 	if len(c.Operations) == 0 { // else it has numbers of operations
@@ -75,7 +76,11 @@ func (t *telling) breach(c *scenarios.Result) {
 	if top == nil {
 		return
 	}
-	t.because(99, top.Event, "%s.", focused(top.Text, t.follows))
+	text := top.Text
+	if !ofTransactions { // which have several keys
+		text = focused(text, t.follows)
+	}
+	t.because(99, top.Event, "%s.", text)
 	for _, m := range top.Earlier {
 		if m.Text != "" {
 			t.because(96, m.Event, "%s %s.", m.Who, m.Text)

@@ -19,7 +19,6 @@ var subjectClaims = []claim{
 	{`^\S+ (?:reads|adds \d+ to) (\S+), and \S+ answers (\d+), but the sum (?:can only be|must be between) (\d+)(?: and (\d+))?\.$`, wrongSum},
 	{`^\S+ raises (\S+) to (\d+) and gets a confirmation\.$`, raises},
 	{most + `failed operations end with the error "(.*)"\.$`, isCommonError},
-	{`^That answer breaks the promise that (.*)\.$`, breaksPromise},
 	{`^No order(.*) explains the results of (\d+) transactions: (.*)\.$`, hasNoOrder},
 	{`^([^:]+): a transaction of (\S+) (read .*)\.$`, readsAnomaly},
 	{most + `failed operations are in progress at (.*), and end with a crash there\.$`, endsWithCrash},
@@ -60,10 +59,15 @@ func failedAt(report *scenarios.Report, s scenarios.Sentence) *scenarios.Result 
 	return nil
 }
 
-func breaksPromise(_ *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
-	return slices.ContainsFunc(report.Checks, func(c scenarios.Result) bool {
-		return c.Verdict == checker.Violated && c.Claim == part[1] && len(c.Operations) > 0 && c.Operations[0].ReturnEvent == s.Event
-	})
+// withoutCheck removes the end of a sentence that says which check fails at its event, if that is true.
+func withoutCheck(report *scenarios.Report, s scenarios.Sentence) string {
+	for _, c := range report.Checks {
+		text, found := strings.CutSuffix(s.Text, ": the check "+c.Check+" fails.")
+		if found && c.Verdict == checker.Violated && c.Event == s.Event {
+			return text + "."
+		}
+	}
+	return s.Text
 }
 
 // hasNoOrder compares a sentence with the cycle of the verdict. An order is ruled out only together with what the cycle needs.

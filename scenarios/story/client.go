@@ -65,9 +65,7 @@ func (t *telling) history(ops []checker.Operation) {
 	}
 	x := got.Peer // the node that gave the answer
 	w := t.missed(ops)
-	if t.result(op, w, 100); !t.isStale(op, w) && op.Op == "read" && t.claim != "" {
-		t.conclude(98, op.ReturnEvent, "That answer breaks the promise that %s.", t.claim)
-	}
+	t.result(op, w, 100)
 	from, keeper := op.CallEvent, ""
 	if w != nil {
 		from = w.CallEvent
@@ -516,6 +514,9 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 		return
 	}
 	label := ""
+	if t.failed != nil && t.failed.Event == op.ReturnEvent {
+		label = ": the check " + t.failed.Check + " fails"
+	}
 	if news != nil && op.Op == "read" && t.overwritten(op, news) {
 		if label = ": a stale read"; news.Op == "write" && news.Input.IsNil() {
 			label = ": the deleted value is back"
@@ -524,7 +525,7 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 	got := brief(op.Output)
 	elements, isSet := op.Output.Elems()
 	switch {
-	case op.Op == "read" && lacksAddition(op, news):
+	case op.Op == "read" && isSet && news != nil && news.Op == "add" && !slices.Contains(elements, news.Input):
 		got, label = record.Count(len(elements), "element")+", without "+news.Input.String(), ": a stale read"
 	case op.Op == "read" && isSet:
 		got = record.Count(len(elements), "element")
@@ -544,17 +545,6 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 		return
 	}
 	t.say(weight, op.ReturnEvent, nil, "%s %s from %s and gets %s%s.", op.Client, does(op), from.Peer, got, label)
-}
-
-// isStale reports whether [telling.result] calls a read stale.
-func (t *telling) isStale(read, news *checker.Operation) bool {
-	return news != nil && (t.overwritten(read, news) || lacksAddition(read, news))
-}
-
-// lacksAddition reports whether a read has returned a set without the element that its news, which can be nil, adds.
-func lacksAddition(read, news *checker.Operation) bool {
-	elements, isSet := read.Output.Elems()
-	return isSet && news != nil && news.Op == "add" && !slices.Contains(elements, news.Input)
 }
 
 // overwritten reports whether the value that a read returned had been written, and then replaced,

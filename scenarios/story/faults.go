@@ -10,6 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // fault is an action of a fault in the run.
@@ -179,7 +180,20 @@ func (d *draft) effect(f *fault) string {
 	if strings.HasPrefix(text, "all ") {
 		text = "A" + text[1:]
 	}
+	if f.Name == "disk bit-rot" && d.earlier(f) > 0 { // the damage stays, so an earlier one can be the cause
+		text += ", after " + record.Count(d.earlier(f), "such fault") + " there"
+	}
 	return text + "."
+}
+
+// earlier counts the faults before one that did the same to the same nodes.
+func (d *draft) earlier(f *fault) (n int) {
+	for _, m := range d.report.Timeline {
+		if m.Who == f.Who && m.Text == f.Text && m.Event < f.Event {
+			n++
+		}
+	}
+	return n
 }
 
 // message names the message that an event has sent: "18 (Write from n2 to n3)".

@@ -205,8 +205,9 @@ func (t *telling) eras(c *scenarios.Result, begin uint64) (leaders []string) {
 // it had received the message with the numbers of the promise.
 func (t *telling) unsynced(m scenarios.Moment, until uint64) string {
 	numbers := digits.FindAllString(m.Text, -1)
+	isOwn := strings.HasPrefix(m.Text, "has ") // nobody was told, so a sync soon after is early enough
 	next := t.find(m.Event, until, func(e *sim.Event) bool {
-		return e.Kind == sim.KindCrash && e.Node == m.Who || synced(e, m.Who) && e.Arg > m.Event
+		return e.Kind == sim.KindCrash && e.Node == m.Who || isOwn && synced(e, m.Who) && e.Arg > m.Event
 	})
 	if next == nil || next.Kind != sim.KindCrash || !promise.MatchString(m.Text) {
 		return ""

@@ -14,6 +14,9 @@ import (
 // known, the event since which that server leads, or at which it removed the write: then that is also a moment.
 func (t *telling) lost(c *scenarios.Result) {
 	w, x := t.named(c.Operations)[0], c.Nodes[0]
+	if c.Event == 0 {
+		w = t.lastBeforeCrash(w, x)
+	}
 	value := written(w.Op, w.Input)
 	request, reply := t.confirmed(&w)
 	if request == nil || !t.run.Has(w.CallEvent) {
@@ -64,6 +67,30 @@ func (t *telling) lost(c *scenarios.Result) {
 	}
 	t.end = max(end, w.ReturnEvent+1)
 	t.promoted(x, &w, "has never received")
+}
+
+// lastBeforeCrash returns the write that had replaced a lost one when the node x crashed next. That one is lost too, and
+// a server without the bug would have it. Without a crash, it returns the lost write.
+func (t *telling) lastBeforeCrash(lost checker.Operation, x string) checker.Operation {
+	crash := t.nextCrash(x, lost.ReturnEvent)
+	if crash == nil || lost.Op != "write" {
+		return lost
+	}
+	for _, op := range t.report.History().Ops {
+		replaces := op.Op == lost.Op && op.Key == lost.Key && op.Call > lost.Return
+		if replaces && op.Outcome == checker.OutcomeOK && op.ReturnEvent < crash.Number {
+			lost = op
+		}
+	}
+	return t.named([]checker.Operation{lost})[0]
+}
+
+// nextCrash returns the first crash of a node after an event, up to the failure, or nil.
+func (t *telling) nextCrash(x string, after uint64) *sim.Event {
+	if after >= t.end {
+		return nil
+	}
+	return t.find(after, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == x })
 }
 
 // gone tells of a write that is lost at the end, although nobody knows which server should have it.
@@ -123,10 +150,10 @@ func (t *telling) promoted(x string, w *checker.Operation, lacks string) {
 // came later.
 func (t *telling) forgotten(w *checker.Operation, got *sim.Event, x string) {
 	t.say(75, got.Number, nil, "%s receives %s=%v from %s.", x, w.Key, written(w.Op, w.Input), got.Peer)
-	if t.crashed(x, got.Number, t.end, 93) != nil {
-		boot := t.find(t.end, got.Number, func(e *sim.Event) bool { return e.Kind == sim.KindBoot && e.Node == x })
+	if crash := t.nextCrash(x, got.Number); crash != nil {
+		t.crashed(x, got.Number, crash.Number, 93)
+		boot := t.find(crash.Number, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindBoot && e.Node == x })
 		if boot != nil {
-			t.told = slices.DeleteFunc(t.told, func(s weighted) bool { return s.Event == boot.Number })
 			t.say(100, boot.Number, nil, "%s restarts without %s=%v.", x, w.Key, written(w.Op, w.Input))
 		}
 		return

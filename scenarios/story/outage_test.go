@@ -472,6 +472,7 @@ func holds(r *record.Run, report *scenarios.Report, s scenarios.Sentence) bool {
 	if isBreach(report, s) || isRemark(report, s) {
 		return true
 	}
+	s.Text = withoutCheck(report, s)
 	for _, c := range slices.Concat(subjectClaims, outageClaims, failureClaims) {
 		if compiled[c.pattern] == nil {
 			compiled[c.pattern] = regexp.MustCompile(c.pattern)

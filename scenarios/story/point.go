@@ -54,7 +54,8 @@ func (t *telling) remarks(about scenarios.Subject) {
 	for _, r := range t.report.Remarks() {
 		same := r.About.Name == about.Name && (r.About.Value == "" || r.About.Value == about.Value)
 		isGeneral := r.About.Name == "" && r.About.Value == ""
-		if event := r.Moments[0].Event; !same || isGeneral && !byDesign && event != t.end || event > t.end || event < begin {
+		first := r.Moments[0]
+		if !same || isGeneral && !byDesign && first.At != t.time(t.end) || first.Event > t.end || first.Event < begin {
 			continue
 		}
 		for _, m := range r.Moments {
@@ -73,12 +74,13 @@ func (o *outage) reaction() {
 		begin = min(begin, f.Event)
 	}
 	var best *scenarios.Moment
+	isClient := func(m *scenarios.Moment) bool { return !slices.Contains(o.report.Nodes, m.Who) } // what it does is nearest to the harm
 	for _, r := range o.report.Remarks() {
 		m := &r.Moments[0]
 		if r.About.Name != "" || m.Event <= begin || m.Event == o.explained || m.Event > o.ops[len(o.ops)/2].ReturnEvent {
 			continue
 		}
-		if best == nil || m.Event <= o.ops[0].ReturnEvent {
+		if best == nil || m.Event <= o.ops[0].ReturnEvent && (isClient(m) || !isClient(best)) {
 			best = m
 		}
 	}

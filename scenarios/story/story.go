@@ -131,7 +131,8 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		c.Nodes = c.Nodes[min(1, len(c.Nodes)):]
 	}
 	if c != nil {
-		c, t.claim = t.incident(c), c.Claim
+		c = t.incident(c)
+		t.failed = c
 	}
 	t.follows = t.subjectOf(c)
 	about := cmp.Or(c, &scenarios.Result{})
@@ -219,7 +220,7 @@ type telling struct {
 	end    uint64 // the event of the failure
 	inside bool   // the servers broke a rule among themselves, so links to clients do not matter
 
-	claim     string // of the check that has failed
+	failed    *scenarios.Result // nil if no check has
 	follows   scenarios.Subject
 	explained uint64 // the event at which a server broke a rule, or 0
 }

@@ -88,8 +88,10 @@ func TestStories(t *testing.T) {
      3.20s  After entry 60 of epoch 1, n1 has k0=10004, but its log leads to k0=8001: its state already includes entry 61, which it applies next.
 `},
 		{"zab/paused-holder", "", 1, `
+    11.77s  c1 gets the lock locks/k0/ with token 134.
     12.00s  c1, c2 and c3 are paused.
     14.96s  resource accepts a change by c5 with token 161.
+    15.00s  resource checks no tokens, so it accepts a change by c1, whose session has lost the lock meanwhile.
     15.00s  c1 changes what locks/k0/ protects with token 134, after c5 did with token 161 at 14.96s.
 `},
 	} {
