@@ -45,6 +45,7 @@ var exceptions = []exception{
 	{"nodes/systest/systest.go", "outside", "it runs go list to print the command that repeats a failure"},
 	{"internal/wasm/build.go", "outside", "it runs the Go compiler before a run begins"},
 	{"internal/wasm/load.go", "sync", "worlds that run in parallel share one translation of a program"},
+	{"internal/wasm/machinecode.go", "sync", "translations that run in parallel share one probe of wazero"},
 	{"internal/wasm/stored.go", "sync", "builds that run in parallel share one digest of the code that builds"},
 	{"internal/wasm/memory.go", "sync", "worlds that run in parallel reuse the memory of programs that have ended"},
 	{"internal/wasm/memory_linux.go", "outside", "the memory of programs lies outside of Go's heap"},

@@ -10,9 +10,6 @@ import (
 	"runtime/debug"
 	"sync"
 
-	"github.com/tetratelabs/wazero"
-	"github.com/tetratelabs/wazero/experimental"
-
 	"github.com/orrery-sim/orrery/internal/identity"
 	"github.com/orrery-sim/orrery/internal/local"
 )
@@ -24,9 +21,8 @@ type Program struct {
 
 	isGo      bool         // it never waits in a read, because its runtime polls
 	asserts   bool         // it has the Antithesis SDK
-	translate func() error // sets the fields below, at its first call
-	runtime   wazero.Runtime
-	code      wazero.CompiledModule
+	translate func() error // sets the machine code, at its first call
+	machineCode
 }
 
 // loaded has the programs of this process by their digests.
@@ -51,9 +47,10 @@ func Load(wasm []byte) (*Program, error) {
 
 // programOf returns the same program for the same digest, so that a process translates it once.
 func programOf(digest string, prepared []byte, isGo bool) *Program {
-	prog := &Program{Digest: digest, isGo: isGo, asserts: bytes.Contains(prepared, []byte(assertionsVariable))}
-	prog.HasSpans = bytes.Contains(prepared, []byte("go.opentelemetry.io/otel/exporters/otlp/otlptrace"))
-	prog.translate = sync.OnceValue(func() error { return prog.toMachineCode(prepared) })
+	outline := outlineOf(prepared, digest) // it has all texts of the program
+	prog := &Program{Digest: digest, isGo: isGo, asserts: bytes.Contains(outline, []byte(assertionsVariable))}
+	prog.HasSpans = bytes.Contains(outline, []byte("go.opentelemetry.io/otel/exporters/otlp/otlptrace"))
+	prog.translate = sync.OnceValue(func() error { return prog.toMachineCode(prepared, outline) })
 	known, _ := loaded.LoadOrStore(digest, prog)
 	return known.(*Program)
 }
@@ -61,23 +58,22 @@ func programOf(digest string, prepared []byte, isGo bool) *Program {
 // Translate makes the machine code, or finds it in the cache. That can take a minute, so it must not happen within a run.
 func (prog *Program) Translate() error { return prog.translate() }
 
-func (prog *Program) toMachineCode(prepared []byte) (err error) {
-	const large, mostThreads = 16 << 20, 4
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(mostMemory >> 16).WithDebugInfoEnabled(false)
+func (prog *Program) toMachineCode(prepared, outline []byte) (err error) {
+	const large = 16 << 20
+	cache := ""
 	if dir, err := cacheDir(); err == nil {
 		trim(dir, cacheSize)
-		if cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(dir, "machine")); err == nil {
-			config = config.WithCompilationCache(cache)
-		}
+		cache = filepath.Join(dir, "machine")
 	}
-	defer local.Meanwhile(os.Stderr, fmt.Sprintf("translating %d MB of WebAssembly into machine code", len(prepared)/1e6))()
 	if len(prepared) > large {
 		defer debug.FreeOSMemory() // the garbage of the translation is larger than the program
 	}
-	ctx := experimental.WithCompilationWorkers(context.Background(), min(local.Cores(), mostThreads))
-	prog.runtime = wazero.NewRuntimeWithConfig(ctx, config)
-	if prog.code, err = prog.runtime.CompileModule(ctx, prepared); err != nil {
-		return fmt.Errorf("WebAssembly: %w", err)
+	var isStored bool
+	if prog.machineCode, isStored = findMachineCode(cache, outline); !isStored {
+		defer local.Meanwhile(os.Stderr, fmt.Sprintf("translating %d MB of WebAssembly into machine code", len(prepared)/1e6))()
+		if prog.machineCode, err = makeMachineCode(cache, prepared, outline); err != nil {
+			return fmt.Errorf("WebAssembly: %w", err)
+		}
 	}
 	if len(prepared) > large {
 		useHugePages()
@@ -85,5 +81,5 @@ func (prog *Program) toMachineCode(prepared []byte) (err error) {
 	if prog.code.ExportedFunctions()["_start"] == nil || prog.code.ExportedMemories()["memory"] == nil {
 		return errors.New("this is a WebAssembly library: expected a program, which has a main function")
 	}
-	return prog.addCalls(ctx)
+	return prog.addCalls(context.Background())
 }

@@ -42,7 +42,7 @@ func runPrepared(t *testing.T, wasm []byte, from source) (printed string, used t
 		t.Fatal(err)
 	}
 	prog := &Program{isGo: true}
-	if err := prog.toMachineCode(prepared); err != nil {
+	if err := prog.toMachineCode(prepared, outlineOf(prepared, "")); err != nil {
 		t.Fatal(err)
 	}
 	var lines []string
