@@ -183,7 +183,7 @@ var Catalog = withForms([]Entry{
 	{
 		Name: "terminate", Syntax: "terminate <nodes>", Example: "at 5s for 3s: terminate leader",
 		Doc:  "Sends SIGTERM to the node's program. A program that handles it can finish its work for up to 30 s; others end at once, as with kill.",
-		Undo: "the program starts again", apply: terminate, affects: missed,
+		Undo: "the program is killed if it has not finished, and starts again", apply: terminate, affects: missed,
 	},
 	{
 		Name: "out-of-memory", Syntax: "out-of-memory <count> <nodes>", Example: "at 5s for 5s: out-of-memory 1 n1",

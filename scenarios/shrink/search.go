@@ -28,6 +28,7 @@ type search struct {
 	storm    *scenarios.Scenario // with its drawn world, if it has a dense storm
 	length   time.Duration
 	promised bool // see isPromised
+	cutShort bool // see watchShutdowns
 }
 
 // found is a run that fails.
@@ -53,13 +54,13 @@ func (s *search) begin() (Size, error) {
 	}
 	defer run.Close()
 	saved := run.Saved()
-	messages := watchMessages(run.World, saved.Faults)
+	messages, cutShort := watchMessages(run.World, saved.Faults), watchShutdowns(run.World, saved.Faults)
 	report := s.execute(run)
 	if err := s.ctx.Err(); err != nil {
 		return Size{}, err
 	}
 	s.target = cmp.Or(s.c.Check, blamed(report))
-	s.length, s.promised = saved.Run, s.isPromised(run)
+	s.length, s.promised, s.cutShort = saved.Run, s.isPromised(run), *cutShort
 	if storm := run.Scenario.Storm; storm != nil && storm.Dense {
 		s.storm = run.Scenario
 	}
@@ -116,9 +117,9 @@ func (s *search) try(c *scenarios.Scenario) bool {
 	if s.promised && !s.isPromised(run) {
 		return false
 	}
-	messages := watchMessages(run.World, c.Faults)
+	messages, cutShort := watchMessages(run.World, c.Faults), watchShutdowns(run.World, c.Faults)
 	report := s.execute(run)
-	ok := s.ctx.Err() == nil && fails(report, s.target)
+	ok := s.ctx.Err() == nil && fails(report, s.target) && (s.cutShort || !*cutShort)
 	if ok {
 		s.accept(c, run, report, messages)
 	}

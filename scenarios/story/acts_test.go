@@ -62,7 +62,7 @@ func TestCrashThatLosesAWrite(t *testing.T) {
 // A failure that the next fault has caused is no aftermath of the one before.
 func TestNoAftermathOfTheNextFault(t *testing.T) {
 	told := story.Of(recorded(t, "app/rollout-undrained", scenarios.Options{Seed: 3061})).String()
-	if strings.Contains(told, "The fault ends") || !strings.Contains(told, "web-1 is stopped") {
+	if strings.Contains(told, "The fault ends") || !strings.Contains(told, "web-1 gets SIGTERM") {
 		t.Error(told)
 	}
 }

@@ -84,7 +84,7 @@ var effects = map[string]string{
 	"restart":            "$nodes restart$s",
 	"out-of-memory":      "$nodes has memory for only $1 requests at a time",
 	"power-loss":         "$nodes lose$s power",
-	"terminate":          "$nodes $is stopped",
+	"terminate":          "$nodes get$s SIGTERM",
 	"errors":             "$nodes answer$s $1 of the calls with errors",
 	"clog":               "The network interface of $nodes stalls",
 	"load":               "The load grows to $1",

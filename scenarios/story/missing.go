@@ -152,7 +152,9 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 		t.say(weight, op.ReturnEvent, nil, "%s and gets a confirmation%s.", text, more)
 		return ""
 	}
-	if more == "" {
+	if more == "" && t.shutsDown(reply.Peer, reply.Message) {
+		more = " before a SIGTERM"
+	} else if more == "" {
 		more = t.early(op, reply, reply.Peer)
 	}
 	t.say(weight, reply.Number, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)
@@ -214,6 +216,7 @@ func (t *telling) stopped(from uint64) {
 		t.say(92-5*told, f.Event, nil, "%s", text)
 		told++
 	}
+	t.cutShort(from)
 }
 
 // between adds the stops of servers between the operations of a contradiction, if their story has none so far.

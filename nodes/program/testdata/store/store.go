@@ -79,6 +79,9 @@ func serve() {
 	d := &data{values: map[string]any{}, lists: map[string][]any{}}
 	delay, _ := time.ParseDuration(os.Getenv("DELAY"))
 	time.Sleep(delay)
+	if os.Getenv("BUG") == "shutdown" {
+		d.keepLists()
+	}
 	l, err := net.Listen("tcp", ":7000")
 	must(err)
 	for name := os.Getenv("HOSTNAME"); ; {
