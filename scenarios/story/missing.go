@@ -157,7 +157,11 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 	} else if more == "" {
 		more = t.early(op, reply, reply.Peer)
 	}
-	t.say(weight, reply.Number, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)
+	at := reply.Number
+	if t.find(reply.Message, at, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == reply.Peer }) != nil {
+		at = reply.Message // the confirmation was in flight, and must not seem to follow the crash
+	}
+	t.say(weight, at, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)
 	return reply.Peer
 }
 
