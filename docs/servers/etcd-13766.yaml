@@ -15,6 +15,5 @@ storm:
   faults: 3
   for: 20ms-50ms
 checks: [linearizable]
-start: 1s
 run: 3s
 settle: 500ms

@@ -7,15 +7,14 @@ env: {SYNC: 2m}
 files: {/etc/nats.conf: ./nats/nats.conf}
 roles: {leader: new stream leader}
 client: {program: ./nats/client, args: ["{all:4222}"]}
-workload: {kind: set, clients: 2, keys: 1, every: 2s, reads: 0, timeout: 2s}
+workload: {kind: set, clients: 3, keys: 1, every: 2s, reads: 0, timeout: 3s}
 knobs: {stalls: 0s}
-faults: ["at 0s for 14s every 14s times 2: isolate next"] # so one server always lags
+faults: ["after leader until no leader: partition leader random 1 | rest"] # one follower lags
 storm:
-  budget: {power-loss: 1, recover: 1m}
+  budget: {power-loss: 1, recover: 2m}
   families: [power]
   faults: 1
   for: 100ms-500ms
 checks: [linearizable]
-start: 40s # by then, the disks have written the new stream back
-run: 28s
-settle: 15s
+run: 2m # long enough for the disks to write the new stream back
+settle: 20s
