@@ -54,7 +54,8 @@ func (m *Model) breakSomething() {
 	for i, f := range run.Script().Acts {
 		if f.For == 0 && f.At <= run.At() {
 			list = append(list, screen.Command{Name: "end " + f.Step.String(), Help: "end the fault of " + draw.Seconds(f.At), Do: func() {
-				m.changed("ended: "+f.Step.String()+"   (u undoes it)", run.End(i))
+				before := run.Script()
+				m.Fail(m.changedFrom(before, "ended: "+f.Step.String(), run.End(i)))
 			}})
 		}
 	}
@@ -93,7 +94,7 @@ func (m *Model) messageMoves() (list []screen.Command) {
 	if message.End != 0 && message.Ended <= at {
 		at = message.Sent
 	}
-	for _, pending := range tray.Pending(m, at) {
+	for _, pending := range tray.Standstill(m, at).Tray() {
 		for _, move := range pending.Moves {
 			if pending.ID == message.Send {
 				name := fmt.Sprintf("%s message %d", move, pending.ID)
@@ -125,8 +126,9 @@ func (m *Model) parseFault(text string) (string, error) {
 
 // do begins a fault now.
 func (m *Model) do(fault string) {
+	before := m.run().Script()
 	err := m.run().Do(fault)
-	m.changed("at "+draw.Seconds(m.run().At())+": "+fault+"   (u undoes it)", err)
+	m.Fail(m.changedFrom(before, "at "+draw.Seconds(m.run().At())+": "+fault, err))
 }
 
 // undo takes back the last change; redo makes it again.

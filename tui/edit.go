@@ -179,30 +179,33 @@ func (m *Model) runEdited(s *scenarios.Scenario) error {
 		script.Knobs, script.Acts, script.Labels, script.Mutant = nil, nil, nil, ""
 	}
 	did := "edit of " + filepath.Base(m.file.path)
-	if err := m.run().Change(script, did); err != nil {
-		return err
-	}
-	if len(script.Knobs) < len(old.Knobs) || len(script.Acts) < len(old.Acts) || old.Edited() {
+	err := m.run().Change(script, did)
+	if len(script.Knobs) < len(old.Knobs) || len(script.Acts) < len(old.Acts) {
 		did += "; some changes by hand no longer fit, and are left out"
 	}
-	m.changed(did+"   (u undoes it)", nil)
-	return nil
+	return m.changedFrom(old, did, err)
 }
 
 // keptChanges returns a script for a new version of its scenario. A setting that the file has changed wins over one
-// turned by hand. Moves with messages go, because other messages now have their numbers.
+// turned by hand. Disabled faults stay disabled.
 func keptChanges(script play.Script, s *scenarios.Scenario) play.Script {
 	before, _ := script.Scenario.Settings(scenarios.Options{}) // both scenarios have run
 	after, _ := s.Settings(scenarios.Options{})
 	script.Knobs = maps.Clone(script.Knobs)
 	maps.DeleteFunc(script.Knobs, func(name, _ string) bool { return before[name] != after[name] })
-	script.Acts = slices.DeleteFunc(slices.Clone(script.Acts), func(f faults.Fault) bool {
-		return strings.Contains(f.Step.String(), " message ")
-	})
 	if s.DefaultSeed() != script.Scenario.DefaultSeed() {
 		script.Seed = s.DefaultSeed()
 	}
+	var disabled faults.Schedule
+	for _, i := range script.Off {
+		disabled = append(disabled, script.Scenario.Faults[i])
+	}
 	script.Scenario, script.Off = s, nil
+	for i, f := range s.Faults {
+		if scene.Has(disabled, f) {
+			script = script.Switch(i)
+		}
+	}
 	return script
 }
 

@@ -20,13 +20,13 @@ func (m *Model) settings(service string) {
 		m.Fail(err)
 		return
 	}
+	best, _ := scene.WorthComparing(all, m.run().Tape().Scene())
 	title, list := "settings", m.seedAndMutant()
 	isOwn := func(x scene.Setting) bool { return x.Service == service }
 	if service != "" && slices.ContainsFunc(all, isOwn) {
 		title, list = "settings of "+service, nil
 		all = slices.DeleteFunc(all, func(x scene.Setting) bool { return !isOwn(x) })
 	}
-	best, _ := scene.WorthComparing(script.Base(), script.Options(), m.run().Tape().Scene())
 	rank := func(x scene.Setting) int {
 		return slices.Index([]bool{x.Name == best.Name, x.Stated, x.Common, x.Service == "", true}, true)
 	}

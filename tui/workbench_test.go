@@ -109,8 +109,8 @@ func TestCureTheShop(t *testing.T) {
 
 func TestFilterTimeAndSpikes(t *testing.T) {
 	text := strings.Replace(strings.Replace(kiosk, "limit: 50/s, ", "", 1), "run:", "faults: [at 1s for 300ms: kill catalog]\nrun:", 1)
-	p := open(t, play.Script{Scenario: load(t, write(t, t.TempDir(), text))}, "", "500ms", 100, 30).sees("0.5s to 0.6s")
-	p.keys("right").sees("0.6s to 0.7s").keys("left", "left").sees("0.4s to 0.5s").keys("t").sees(": ok after").keys("esc")
+	p := open(t, play.Script{Scenario: load(t, write(t, t.TempDir(), text))}, "", "500ms", 100, 30).sees("0.4s to 0.6s")
+	p.keys("right").sees("0.6s to 0.8s").keys("left", "left").sees("0.2s to 0.4s").keys("t").sees(": ok after").keys("esc")
 	p.keys("/", "cat", "enter").sees("filter: cat", "to catalog").lacks("clients  ", " web  ")
 	p.keys("w").sees("kill catalog").keys("enter").sees("catalog-1 killed").keys("esc", "esc").sees("worst first")
 	p.keys("/", "nobody", "enter").sees("no match").keys("esc", "v").sees("v: errors")

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -26,8 +24,7 @@ type progress struct {
 	Chart *chart `json:"chart,omitempty"` // so far
 }
 
-// observed is the scene of a run as the page draws it. Cards and arrows have their numbers for windows of about a second,
-// because the numbers of a single interval jump about.
+// observed is the scene of a run as the page draws it. Cards and arrows have their numbers for each window.
 type observed struct {
 	Headline string    `json:"headline"`
 	Worst    int64     `json:"worst"`
@@ -104,20 +101,14 @@ func chartOf(s *scene.Scene) *chart {
 	return c
 }
 
-// windowOf returns the number of intervals in a window.
-func windowOf(s *scene.Scene) int {
-	const most = 60 // windows
-	return int((scene.Round(max(s.To/most, min(time.Second, s.To/10))) + s.Every - 1) / s.Every)
-}
-
 // observe describes a run that is over.
 func (r *recorder) observe(e *End) *observed {
 	s := r.scene
 	if s.To == 0 {
 		return nil
 	}
-	intervals := windowOf(s)
-	window := time.Duration(intervals) * s.Every
+	_, window := s.Window(0)
+	intervals := int(window / s.Every)
 	o := &observed{Worst: micros(min(s.Worst, r.Now())), Chart: chartOf(s), Window: micros(window), Calls: []call{}}
 	clients := service{Name: scene.Users, Selector: "app=client", Replicas: []replica{}, Nodes: []int{}}
 	clients.Windows = windows(s, scene.Users, window)
@@ -139,7 +130,7 @@ func (r *recorder) observe(e *End) *observed {
 			o.Calls = append(o.Calls, call{from, to, sums(c.Calls, intervals), sums(c.Errors, intervals), sums(c.Retries, intervals)})
 		}
 	}
-	o.Headline = headline(s, e, o.Labelled)
+	o.Headline = s.Headline(e.Report)
 	return o
 }
 
@@ -199,29 +190,4 @@ func sums(values []int, group int) (list []int) {
 		list = append(list, sum)
 	}
 	return list
-}
-
-// headline returns the harm and its cause. Of a protocol, a broken promise matters more than failed requests. So do
-// lost writes and stale reads, also if no check forbids them.
-func headline(s *scene.Scene, e *End, labelled bool) string {
-	report, total := e.Report, s.Clients.Total
-	failed, harm, stale := report.Outcome() != sim.OK, report.Harm(), report.Staleness()
-	failure := slices.IndexFunc(e.Story, func(x Sentence) bool { return x.Kind == kindFailure })
-	switch {
-	case labelled && s.Headline != "":
-		return s.Headline
-	case failed && failure >= 0:
-		return e.Story[failure].Text
-	case report.Lost != nil && *report.Lost > 0, stale != nil && stale.Stale > 0:
-		return strings.TrimSpace(harm[0] + " " + s.Headline)
-	case failed || total.Calls == 0:
-		return strings.TrimSpace(e.Story[len(e.Story)-1].Text + " " + s.Headline)
-	case s.Headline != "":
-		return s.Headline
-	case len(harm) > 0 && strings.HasPrefix(harm[0], "Slow"):
-		return fmt.Sprintf("None of %s requests failed. %s", scene.Thousands(total.Calls), harm[0])
-	case len(harm) > 0:
-		return harm[0]
-	}
-	return fmt.Sprintf("None of %s requests failed. Their p99 is %s.", scene.Thousands(total.Calls), record.Duration(total.P99))
 }

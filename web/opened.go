@@ -69,10 +69,10 @@ func open(s *scenarios.Scenario, o scenarios.Options, seen *scene.Scene) (*opene
 	for _, m := range s.System.Mutants {
 		x.Mutants = append(x.Mutants, m.Name)
 	}
-	if cure, found := scene.WorthComparing(s, o, seen); found {
+	settings, err := scene.Settings(s, o)
+	if cure, found := scene.WorthComparing(settings, seen); found {
 		x.Cure = &cure
 	}
-	settings, err := scene.Settings(s, o)
 	x.Settings = append(x.Settings, settings...)
 	return x, err
 }

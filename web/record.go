@@ -108,10 +108,7 @@ func (r *recorder) record(s *scenarios.Scenario, o scenarios.Options) (*End, err
 	defer run.Close()
 	run.Start()
 	out := run.Pass(nil)
-	if out.Status == sim.Stuck && out.Stack != "" {
-		r.Stop() // the process that hangs still owns the world
-	} else {
-		r.Finish()
+	if hung := scene.EndRecord(r.Run, out); !hung {
 		r.watcher.Finish()
 		r.frame(r.Events())
 	}
@@ -241,6 +238,9 @@ func fieldsOf(s *record.State, at time.Duration) (names []string, values []any) 
 	add := func(name string, value any) { names, values = append(names, name), append(values, value) }
 	for _, f := range s.Fields {
 		add(f.Name, f.Value)
+	}
+	if role := scene.LeadingRole(s); role != "" {
+		add("leads as", role)
 	}
 	if s.Busy > 0 || s.WorkQueue > 0 {
 		add("busy", s.Busy)

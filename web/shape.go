@@ -87,7 +87,7 @@ func without(list, sorted []int) []int {
 
 // pictures returns the pictures of the finished run, or nil if its system publishes none. The sentences have their scenes.
 func (r *recorder) pictures(s *scenarios.Scenario, o scenarios.Options, e *End) *pictures {
-	if e.Report.Hash == "" { // a process hung, and would hang again
+	if r.Stopped() { // a process hung, and would hang again
 		return nil
 	}
 	camera, err := shape.NewCamera(s, o)

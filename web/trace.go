@@ -10,7 +10,6 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -75,14 +74,13 @@ func (r *recorder) trace(q traceQuery) (*traced, error) {
 	if len(list) == 0 {
 		return t, nil
 	}
-	if t.Event == 0 {
-		t.Event = list[0].Event
-	}
+	wanted := list[max(slices.IndexFunc(list, func(x scene.Request) bool { return x.Event == q.Event }), 0)]
+	t.Event = wanted.Event
 	rec, err := r.complete()
 	if err != nil {
 		return nil, err
 	}
-	found, err := scene.TraceOf(context.Background(), rec, t.Event)
+	found, err := scene.TraceOf(context.Background(), rec, wanted)
 	if errors.Is(err, scene.ErrNoRequest) {
 		return t, nil
 	} else if err != nil {
@@ -99,10 +97,10 @@ func (r *recorder) worstRequests(q traceQuery) []scene.Request {
 	if name == "" {
 		name = scene.Users
 	}
-	window := time.Duration(windowOf(r.scene)) * r.scene.Every
 	list := r.scene.Requests(name, at, at)
 	if len(list) == 0 || list[0].Error == "" {
-		list = r.scene.Requests(name, at-at%window, at-at%window+window)
+		from, to := r.scene.Window(at)
+		list = r.scene.Requests(name, from, to)
 	}
 	return list
 }
@@ -144,11 +142,9 @@ func (r *recorder) complete() (*record.Run, error) {
 	}
 	defer run.Close()
 	run.Start()
-	if out := run.Pass(nil); out.Status == sim.Stuck && out.Stack != "" {
-		rec.Stop()
+	if hung := scene.EndRecord(rec, run.Pass(nil)); hung {
 		return nil, errors.New("a process hangs in the repetition of this run")
 	}
-	rec.Finish()
 	r.replayable = rec
 	return rec, nil
 }

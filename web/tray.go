@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/scene"
-	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // trayQuery asks for the messages that are pending at a time. Moves lie closer together than the microseconds of a record.
@@ -25,6 +24,7 @@ type moment struct {
 	Pending []pending     `json:"pending"`
 	States  []*nodeState  `json:"states"`            // nil for clients
 	Next    time.Duration `json:"next_ns,omitempty"` // when the next message is sent
+	Closed  string        `json:"closed,omitempty"`  // why no message can be moved
 }
 
 type pending struct {
@@ -51,24 +51,24 @@ type moved struct {
 }
 
 func (r *recorder) tray(at time.Duration) (*moment, error) {
-	rec, err := r.around(at)
+	still, err := r.standstill(at)
 	if err != nil {
 		return nil, err
 	}
-	m := &moment{At: at, Pending: []pending{}}
+	rec, m := still.Record, &moment{At: at, Pending: []pending{}}
+	if err := still.Closed(); err != nil {
+		m.Closed = err.Error()
+	}
 	if next, found := scene.NextSend(rec, at); found {
 		m.Next = next
 	}
-	for _, p := range scene.Tray(rec, r.run.Schedule(), at) {
+	for _, p := range still.Tray() {
 		if message, found := rec.Message(p.ID); found && label(message.Body) != "" {
 			p.Name = label(message.Body) // as in the picture
 		}
-		if at >= r.run.Scenario.Run {
-			p.Moves = nil // the faults have ended
-		}
 		m.Pending = append(m.Pending, pending{
 			ID: p.ID, From: r.index(p.From), To: r.index(p.To), Name: p.Name, Text: p.Text, Sent: micros(p.Sent), Due: micros(p.Due),
-			Held: p.Held, Lost: p.Lost, Moves: append([]scene.Move{}, p.Moves...),
+			Held: p.Held, Lost: p.Lost, Moves: p.Moves,
 		})
 	}
 	for i, s := range rec.At(rec.ByTime(at)).States {
@@ -86,24 +86,24 @@ func (r *recorder) tray(at time.Duration) (*moment, error) {
 }
 
 func (r *recorder) move(q moveQuery) (*moved, error) {
-	rec, err := r.around(q.At)
+	still, err := r.standstill(q.At)
 	if err != nil {
 		return nil, err
 	}
-	fault, err := scene.Intervene(rec, r.run.Schedule(), q.At, q.Move, q.ID)
+	fault, err := still.Intervene(q.Move, q.ID)
 	if err != nil {
 		return nil, err
 	}
 	return &moved{fault.String(), fault.At}, nil
 }
 
-// around returns a record that has the events around a time.
-func (r *recorder) around(at time.Duration) (*record.Run, error) {
+// standstill stops the time, in a record that has the events around it.
+func (r *recorder) standstill(at time.Duration) (scene.Standstill, error) {
 	rec, err := r.complete()
-	if err != nil {
-		return nil, err
+	if err == nil {
+		err = scene.Await(context.Background(), rec, at)
 	}
-	return rec, scene.Await(context.Background(), rec, at)
+	return scene.Standstill{Record: rec, Faults: r.run.Schedule(), FaultsEnd: r.scene.FaultsEnd, At: at}, err
 }
 
 // saved returns a scenario that repeats the run, and expects its outcome.

@@ -44,7 +44,7 @@ func (c *Course) showPuzzle(v *View, ch *chapter, s State) error {
 		judge(v, ch, s, p)
 		return nil
 	}
-	tray := scene.Tray(p.Run, p.schedule, s.At)
+	tray := p.standstill(s.At).Tray()
 	held := map[uint64]bool{}
 	for _, pending := range tray {
 		held[pending.ID] = pending.Held
@@ -66,6 +66,10 @@ func (c *Course) showPuzzle(v *View, ch *chapter, s State) error {
 	return nil
 }
 
+func (p *played) standstill(at time.Duration) scene.Standstill {
+	return scene.Standstill{Record: p.Run, Faults: p.schedule, FaultsEnd: p.end, At: at}
+}
+
 func (p *played) trayRow(pending scene.Pending, m message, s State, canMove bool) Row {
 	row := Row{Line: Line{Text: fmt.Sprintf("%s → %s  %s", pending.From, pending.To, m.kind)}, Actions: []Action{}}
 	if pending.Held {
@@ -74,7 +78,7 @@ func (p *played) trayRow(pending scene.Pending, m message, s State, canMove bool
 		row.Note = "lost, and will be sent again"
 	}
 	for _, move := range pending.Moves {
-		if f, err := scene.Intervene(p.Run, p.schedule, s.At, move, pending.ID); err == nil && canMove {
+		if f, err := p.standstill(s.At).Intervene(move, pending.ID); err == nil && canMove {
 			moved := s
 			moved.At, moved.Moves = f.At, append(slices.Clip(s.Moves), f.String())
 			row.Actions = append(row.Actions, goTo(strings.ToUpper(string(move[:1]))+string(move[1:]), moved))

@@ -2,12 +2,8 @@ package scene
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
-
-	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 )
 
 // subject is what a name stands for: the clients, a service or a replica.
@@ -21,7 +17,7 @@ type subject struct {
 func (m *measured) scene() *Scene {
 	s := &Scene{
 		Every: m.every, To: m.to, End: m.end, Services: []Service{}, Calls: []Call{}, Faults: append([]Period{}, m.faults.over...),
-		Skipped: m.faults.skipped, intervals: m.intervals, subjects: map[string]subject{},
+		FaultsEnd: m.faultsEnd, Skipped: m.faults.skipped, intervals: m.intervals, subjects: map[string]subject{},
 	}
 	s.Faults = append(s.Faults, m.faults.active...)
 	slices.SortStableFunc(s.Faults, func(a, b Period) int { return cmp.Compare(a.From, b.From) })
@@ -37,7 +33,7 @@ func (m *measured) scene() *Scene {
 			cmp.Compare(b.Total.Queue/longQueue, a.Total.Queue/longQueue), cmp.Compare(a.Layer, b.Layer), cmp.Compare(a.Row, b.Row),
 		)
 	})
-	s.Worst, s.Headline = time.Duration(s.Clients.Worst())*s.Every+s.Every/2, s.headline()
+	s.Worst = time.Duration(s.Clients.Worst())*s.Every + s.Every/2
 	return s
 }
 
@@ -58,12 +54,9 @@ func (s *Scene) addClients(members []member) {
 
 func (s *Scene) addServices(members []member) {
 	var names []string
-	nodes, helpers := map[string][]int{}, map[string][]string{}
+	nodes := map[string][]int{}
 	for i, m := range members {
-		switch {
-		case m.helper:
-			helpers[m.service] = append(helpers[m.service], m.name)
-		case !m.client:
+		if !m.client && !m.helper {
 			if nodes[m.service] == nil {
 				names = append(names, m.service)
 			}
@@ -72,7 +65,7 @@ func (s *Scene) addServices(members []member) {
 	}
 	for _, name := range names {
 		whole := subject{nodes: nodes[name], purpose: s.purposeOf(nodes[name])}
-		service := Service{Name: name, Helpers: helpers[name]}
+		service := Service{Name: name}
 		service.Series, service.Total = s.series(whole)
 		service.Health = service.Total.Health()
 		for _, i := range whole.nodes {
@@ -186,6 +179,16 @@ func (s *Scene) between(from, to time.Duration) []*interval {
 	return s.intervals[first:min(max(int((to+s.Every-1)/s.Every), first+1), len(s.intervals))]
 }
 
+// Window returns the period around a moment whose numbers the players show, because those of one interval jump about.
+// It lasts about a second. It is shorter in short runs, and a run has at most 60.
+func (s *Scene) Window(at time.Duration) (from, to time.Duration) {
+	const least, most = 20, 60 // windows, before their length is rounded up
+	length := Round(max(s.End/most, min(time.Second, s.End/least)))
+	length = (length + s.Every - 1) / s.Every * s.Every
+	from = max(min(at, s.To-1), 0).Truncate(length)
+	return from, from + length
+}
+
 // During returns the numbers of a service, a replica or [Users], in the intervals that overlap a period.
 func (s *Scene) During(name string, from, to time.Duration) Numbers {
 	return s.sum(s.subjects[name], s.between(from, to), &tally{})
@@ -215,55 +218,4 @@ func (s *Scene) Requests(name string, from, to time.Duration) []Request {
 	slices.SortFunc(failed, func(a, b Request) int { return cmp.Compare(a.Event, b.Event) })
 	slices.SortFunc(slowest, func(a, b Request) int { return cmp.Or(cmp.Compare(b.Took, a.Took), cmp.Compare(a.Event, b.Event)) })
 	return append(failed, slowest...)
-}
-
-// headline says how many requests have failed, with which error, and where a queue was long.
-func (s *Scene) headline() string {
-	var all tally
-	s.sum(s.subjects[Users], s.intervals, &all)
-	if all.errors == 0 {
-		return ""
-	}
-	share := scenarios.Measure{Value: float64(all.errors) / float64(all.calls), Unit: scenarios.UnitShare}
-	text := fmt.Sprintf("%s of %s requests failed", share.Text(), Thousands(all.calls))
-	if why := all.commonest(); 2*why.count > all.errors && why.text != "failed" && why.text != "unknown" {
-		how := "most"
-		if why.count == all.errors {
-			how = "all"
-		}
-		if why.text == sim.ErrTimeout.Error() {
-			text += fmt.Sprintf(", %s with a timeout%s", how, s.source(" at ", why))
-		} else {
-			text += fmt.Sprintf(", %s with %q%s", how, why.text, s.source(" from ", why))
-		}
-	}
-	if len(s.Services) > 0 {
-		longest := slices.MaxFunc(s.Services, func(a, b Service) int { return cmp.Compare(a.Total.Queue, b.Total.Queue) })
-		if longest.Total.Queue >= longQueue {
-			text += fmt.Sprintf(". The longest queue is at %s: %s", longest.Name, Thousands(longest.Total.Queue))
-		}
-	}
-	return text + "."
-}
-
-// source returns a word and the service that gave the clients an error, or "" if that is not one service.
-func (s *Scene) source(word string, why reason) string {
-	var found []string
-	for _, c := range s.Calls {
-		if c.From == Users && c.Total.Error == why.text {
-			found = append(found, c.To)
-		}
-	}
-	if len(found) != 1 {
-		return ""
-	}
-	return word + found[0]
-}
-
-// Thousands returns a count with commas, such as 10,307.
-func Thousands(n int) string {
-	if n < 1000 {
-		return fmt.Sprint(n)
-	}
-	return fmt.Sprintf("%s,%03d", Thousands(n/1000), n%1000)
 }

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -61,7 +62,11 @@ func TestWorthComparing(t *testing.T) {
 		{limited, watch(t, limited, scenarios.Options{}, 0).Scene, "services.proxy.limit", "100/s"},
 		{load(t, "raft/calm"), nil, "reads", "local"},
 	} {
-		if x, _ := scene.WorthComparing(c.s, scenarios.Options{}, c.scene); x.Name != c.name || !slices.Contains(x.Choices, c.value) {
+		list, err := scene.Settings(c.s, scenarios.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if x, _ := scene.WorthComparing(list, c.scene); x.Name != c.name || !slices.Contains(x.Choices, c.value) {
 			t.Errorf("%s: %+v, expected %s with %s", c.s.FullName(), x, c.name, c.value)
 		}
 	}
@@ -91,19 +96,22 @@ func TestMovesReplayExactly(t *testing.T) {
 	o := scenarios.Options{For: 2 * time.Second}
 	w := watch(t, s, o, 0)
 	at := time.Second
-	for len(scene.Tray(w.record, nil, at)) < 3 {
+	still := func(at time.Duration) scene.Standstill {
+		return scene.Standstill{Record: w.record, Faults: o.Faults, FaultsEnd: w.FaultsEnd, At: at}
+	}
+	for len(still(at).Tray()) < 3 {
 		at, _ = scene.NextSend(w.record, at)
 	}
-	began, tray := at, scene.Tray(w.record, nil, at)
+	began, tray := at, still(at).Tray()
 	for i, move := range []scene.Move{scene.Hold, scene.Drop, scene.Deliver} {
-		f, err := scene.Intervene(w.record, o.Faults, at, move, tray[i].ID)
+		f, err := still(at).Intervene(move, tray[i].ID)
 		if err != nil {
 			t.Fatal(err)
 		}
 		o.Faults, at = append(o.Faults, f), f.At
 		w = watch(t, s, o, 0)
 	}
-	now := scene.Tray(w.record, o.Faults, at)
+	now := still(at).Tray()
 	if now[0].ID != tray[0].ID || !now[0].Held || at > began+3*time.Microsecond {
 		t.Errorf("at %v, the tray begins with %+v, expected message %d to be held at %v", at, now[0], tray[0].ID, began)
 	}
@@ -113,14 +121,55 @@ func TestMovesReplayExactly(t *testing.T) {
 	if dropped := now[1]; dropped.ID != tray[1].ID || !dropped.Lost || len(dropped.Moves) > 0 || dropped.Due < at+100*time.Millisecond {
 		t.Errorf("%+v, expected a lost call that arrives after a retransmission", dropped)
 	}
-	later := scene.Tray(w.record, o.Faults, now[1].Due-1)
+	later := still(now[1].Due - 1).Tray()
 	if !slices.ContainsFunc(later, func(p scene.Pending) bool { return p.ID == tray[1].ID && !p.Lost }) || len(w.Skipped) > 0 {
 		t.Errorf("the retransmission is not in %+v, or moves were skipped: %v", later, w.Skipped)
 	}
-	if _, err := scene.Intervene(w.record, o.Faults, at, scene.Hold, tray[2].ID); err == nil {
+	if _, err := still(at).Intervene(scene.Hold, tray[2].ID); err == nil {
 		t.Error("a message that has arrived can be held")
 	}
 	if again := watch(t, parse(t, string(w.saved.YAML())), scenarios.Options{}, 0); again.report.Hash != w.report.Hash {
 		t.Errorf("the saved scenario has the hash %v, expected %v", again.report.Hash, w.report.Hash)
+	}
+}
+
+func TestDisplaced(t *testing.T) {
+	const early, late = "at 1s: hold message 70", "at 1.6s: drop message 900"
+	text := strings.Replace(storm, "run:", "  - "+early+"\n  - "+late+"\nrun:", 1)
+	before := scene.Plan{Scenario: parse(t, text)}
+	for _, c := range []struct {
+		old, new string
+		options  scenarios.Options
+		want     int // the last moves
+	}{
+		{old: "scenario: storm", new: "scenario: other\nshows: Something."},
+		{old: "stock: {count: [10ms]}", new: "stock: # slow\n    count: [10ms] # really"},
+		{old: "settle: 500ms", new: "settle: 1s"},
+		{old: "\nfaults:", new: "\nfaults:\n  - at 1.7s: crash web"},
+		{old: "\nfaults:", new: "\nfaults:\n  - at 1.2s: crash web", want: 1},
+		{old: "\nfaults:", new: "\nfaults:\n  - at 500ms for 1s: slow 5x stock", want: 2},
+		{old: "for 1s", new: "for 1.4s", want: 1},
+		{old: "for 1s", new: "for 100ms", want: 2},
+		{old: "  - " + early + "\n", want: 1},
+		{old: "  - " + late + "\n"},
+		{old: "10ms", new: "11ms", want: 2},
+		{options: scenarios.Options{Seed: 2}, want: 2},
+		{options: scenarios.Options{Knobs: scenarios.Values{"defaults.tries": "1"}}, want: 2},
+	} {
+		got := scene.Displaced(before, scene.Plan{Scenario: parse(t, strings.Replace(text, c.old, c.new, 1)), Options: c.options})
+		if want := before.Moves()[2-c.want:]; fmt.Sprint(got) != fmt.Sprint(want) {
+			t.Errorf("%q to %q with %+v displaces %v, expected %v", c.old, c.new, c.options, got, want)
+		}
+	}
+}
+
+func TestWindows(t *testing.T) {
+	for end, want := range map[time.Duration]time.Duration{3: 200 * time.Millisecond, 30: time.Second, 600: 10 * time.Second} {
+		s := scene.Scene{Every: min(scene.Round(end*time.Second/250), time.Second), End: end * time.Second}
+		for _, s.To = range []time.Duration{s.End / 2, s.End} { // they stay the same while the run goes on
+			if from, to := s.Window(s.End); to-from != want || from >= s.To || to < s.To {
+				t.Errorf("%+v ends with the window from %v to %v, expected one of %v", s, from, to, want)
+			}
+		}
 	}
 }

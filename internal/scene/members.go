@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
 )
 
 // member is a node, and its place in the scene.
@@ -98,4 +99,17 @@ func queueOf(n *sim.Node) (length int) {
 		length = max(length, waiting)
 	}
 	return length
+}
+
+// leading are the roles of servers that lead.
+var leading = []string{"leader", "primary", "master", "coordinator", "controller"}
+
+// LeadingRole returns the role in which a server leads, or "". A system shows it as the field role, or as a field that is true.
+func LeadingRole(s *record.State) string {
+	for _, role := range leading {
+		if s.Field("role") == role || s.Field(role) == "true" {
+			return role
+		}
+	}
+	return ""
 }

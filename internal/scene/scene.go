@@ -4,7 +4,7 @@
 //   - [Watch] measures a run while it goes on. Its [Scene] has the call graph, and the numbers of each service over time.
 //   - [Scene.Requests] finds the requests of a moment, and [TraceOf] follows one of them.
 //   - [Settings], [Source] and [Parse] serve people who change the scenario.
-//   - [Tray] lists the pending messages, and [Intervene] delivers, holds or drops one.
+//   - A [Standstill] lists the pending messages, and delivers, holds or drops one. [Displaced] finds the moves that a change breaks.
 //
 // A call is measured as its caller sees it, when it ends. So a timeout is an error, and its wait is a latency.
 package scene
@@ -26,8 +26,8 @@ type Scene struct {
 	Faults   []Period  `json:"faults"`
 	Skipped  []Period  `json:"skipped,omitempty"` // faults that could not happen, with the reason in the text
 
-	Worst    time.Duration `json:"worst_ns"` // the middle of the interval that was worst for the clients
-	Headline string        `json:"headline"` // harm and cause; empty if no request failed
+	FaultsEnd time.Duration `json:"faults_end_ns"` // no fault can begin from then on
+	Worst     time.Duration `json:"worst_ns"`      // the middle of the interval that was worst for the clients
 
 	intervals []*interval
 	subjects  map[string]subject // by the name of a service or a replica
@@ -83,8 +83,7 @@ type Service struct {
 	Health Health `json:"health"`
 	Series
 	Total    Numbers   `json:"total"`
-	Replicas []Replica `json:"replicas"`
-	Helpers  []string  `json:"helpers,omitempty"` // its other nodes, such as monitors
+	Replicas []Replica `json:"replicas"` // without its other nodes, such as monitors
 }
 
 // Replica is a node of a service.

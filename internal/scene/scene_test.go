@@ -149,10 +149,10 @@ func TestGraph(t *testing.T) {
 	w := watch(t, parse(t, diamond), scenarios.Options{}, 0)
 	var got []string
 	for _, s := range w.Services {
-		got = append(got, fmt.Sprint(s.Name, " ", s.Health, " layer ", s.Layer, " replicas ", len(s.Replicas), " helpers ", len(s.Helpers)))
+		got = append(got, fmt.Sprint(s.Name, " ", s.Health, " layer ", s.Layer, " replicas ", len(s.Replicas)))
 	}
 	want := []string{
-		"proxy failing layer 1 replicas 1 helpers 0", "api well layer 2 replicas 3 helpers 0", "db well layer 3 replicas 3 helpers 3",
+		"proxy failing layer 1 replicas 1", "api well layer 2 replicas 3", "db well layer 3 replicas 3",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("services %q, expected %q", got, want)
@@ -160,8 +160,8 @@ func TestGraph(t *testing.T) {
 	if len(w.Calls) != 4 || slices.ContainsFunc(w.Calls, func(c scene.Call) bool { return c.Back || c.Background }) {
 		t.Errorf("calls %+v, expected four, all for clients", w.Calls)
 	}
-	if want := `requests failed, all with "too many requests: rate limit" from proxy.`; !strings.HasSuffix(w.Headline, want) {
-		t.Errorf("headline %q, expected its end to be %q", w.Headline, want)
+	if want := `requests failed, all with "too many requests: rate limit" from proxy.`; !strings.HasSuffix(w.Headline(w.report), want) {
+		t.Errorf("headline %q, expected its end to be %q", w.Headline(w.report), want)
 	}
 }
 
@@ -203,8 +203,8 @@ func TestStatesOfReplicas(t *testing.T) {
 func TestPodsThatComeLaterAreReplicas(t *testing.T) {
 	w := watch(t, load(t, "app/kubernetes"), scenarios.Options{Until: 16 * time.Second}, 0)
 	web, late := w.Service("web"), w.During("web", 14*time.Second, 15*time.Second)
-	if len(web.Replicas) != 10 || len(web.Helpers) > 0 || web.Health != scene.Well || late.Calls == 0 {
-		t.Errorf("web is %s with %d replicas, the helpers %v and %+v at the end", web.Health, len(web.Replicas), web.Helpers, late)
+	if len(web.Replicas) != 10 || web.Health != scene.Well || late.Calls == 0 {
+		t.Errorf("web is %s with %d replicas and %+v at the end", web.Health, len(web.Replicas), late)
 	}
 	if word := w.Replica("web-5").WordAt(9 * time.Second); word != scene.Stopped {
 		t.Errorf("web-5 is %s after SIGTERM, expected stopped", word)
@@ -229,7 +229,7 @@ func TestEveryInnerCallLeadsToItsRequest(t *testing.T) {
 	w := watch(t, parse(t, storm), scenarios.Options{}, 0)
 	late := 0
 	for _, call := range w.Requests("stock", 1300*time.Millisecond, 1310*time.Millisecond) {
-		trace, err := scene.TraceOf(t.Context(), w.record, call.Event)
+		trace, err := scene.TraceOf(t.Context(), w.record, call)
 		if err != nil {
 			t.Fatalf("%+v: %v", call, err)
 		}
@@ -260,7 +260,7 @@ settle: 0s
 	r := w.Requests(scene.Users, 2400*time.Millisecond, 2400*time.Millisecond)[0]
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	if trace, err := scene.TraceOf(ctx, w.record, r.Event); err != nil || trace.Took != r.Took || len(trace.Spans) != 3 {
+	if trace, err := scene.TraceOf(ctx, w.record, r); err != nil || trace.Took != r.Took || len(trace.Spans) != 3 {
 		t.Errorf("%+v, %v: expected the three spans of %+v", trace, err, r)
 	}
 }
@@ -268,7 +268,7 @@ settle: 0s
 func TestTraceOfAFailedRequestPointsAtTheError(t *testing.T) {
 	w := watch(t, parse(t, diamond), scenarios.Options{}, 0)
 	r := w.Requests(scene.Users, w.Worst, w.Worst)[0]
-	trace, err := scene.TraceOf(t.Context(), w.record, r.Event)
+	trace, err := scene.TraceOf(t.Context(), w.record, r)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,9 @@ type Setting struct {
 	Closed  bool     `json:"closed,omitempty"` // no other values are possible
 	Stated  bool     `json:"stated,omitempty"` // the file or the options set it
 	Common  bool     `json:"common,omitempty"` // it is stated, or people often change it
+
+	taught bool // the lesson of the scenario changes it
+	turned bool // the options change it
 }
 
 // Knobs with these prefixes are settings of services. The knob of one service can inherit from the knob for all.
@@ -61,6 +64,7 @@ func Settings(s *scenarios.Scenario, o scenarios.Options) ([]Setting, error) {
 		} else if k.Hidden && x.Value == k.Default {
 			continue
 		}
+		x.taught, x.turned = lesson[x.Name] != nil, o.Knobs[x.Name] != ""
 		x.Closed = len(like.Choices) > 0 || like.Flips()
 		x.Common = x.Stated || slices.Contains(common, x.Label)
 		same := [3]string{x.Label, x.Value, x.Help}
@@ -157,16 +161,11 @@ func taught(s *scenarios.Scenario) map[string][]string {
 //  4. one that the file sets, and that does more than size the system,
 //  5. any with fixed choices, unless it is a setting of services: these matter only if a file uses them.
 //
-// The scene can be nil.
-func WorthComparing(s *scenarios.Scenario, o scenarios.Options, scene *Scene) (Setting, bool) {
-	list, err := Settings(s, o)
-	if err != nil {
-		return Setting{}, false
-	}
-	lesson := taught(s)
+// The list comes from [Settings]. The scene can be nil.
+func WorthComparing(list []Setting, scene *Scene) (Setting, bool) {
 	reasons := []func(x Setting) bool{
-		func(x Setting) bool { return lesson[x.Name] != nil },
-		func(x Setting) bool { return o.Knobs[x.Name] != "" },
+		func(x Setting) bool { return x.taught },
+		func(x Setting) bool { return x.turned },
 	}
 	if scene != nil {
 		for _, service := range scene.Services {

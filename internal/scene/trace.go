@@ -54,10 +54,10 @@ var ErrNoRequest = errors.New("this event belongs to no operation of a client")
 // errGone is the error for events that a record has dropped, and cannot record again.
 var errGone = errors.New("the record no longer has the events of this moment")
 
-// TraceOf returns the trace of the request that has led to an event. It waits for events that are still to come, or
-// that the record has dropped: see [Replay].
-func TraceOf(ctx context.Context, rec *record.Run, event uint64) (*Trace, error) {
-	place := rec.Context(event)
+// TraceOf returns the trace of a request of a client, or of the one that has led to a call. It waits for events that are
+// still to come, or that the record has dropped: see [Replay].
+func TraceOf(ctx context.Context, rec *record.Run, r Request) (*Trace, error) {
+	place := rec.Context(r.Event)
 	if place.Root == 0 {
 		return nil, ErrNoRequest
 	}
@@ -77,7 +77,9 @@ func TraceOf(ctx context.Context, rec *record.Run, event uint64) (*Trace, error)
 	t.add(spans[root], childrenOf(spans, place.Root), 0)
 	t.Logs, t.Error = logsOf(rec, spans), t.Spans[0].Error
 	origin := t.origin()
-	if t.Error != "" && origin > 0 {
+	if r.To == "" { // the client knows best why it has failed
+		t.Error = r.Error
+	} else if t.Error != "" && origin > 0 {
 		t.Error = t.Spans[origin].Error
 	}
 	t.Focus = slices.IndexFunc(t.Spans, func(s Span) bool { return s.Event == place.Span })
@@ -181,6 +183,17 @@ func Replay(s *scenarios.Scenario, o scenarios.Options) func() (*sim.World, func
 		run.Start()
 		return run.World, run.Close, nil
 	}
+}
+
+// EndRecord finishes the record of a run that has ended. If a process hangs, it still owns the world. Then the record is only
+// stopped, and nobody may ask the world anything.
+func EndRecord(rec *record.Run, out sim.Outcome) (hung bool) {
+	if out.Status == sim.Stuck && out.Stack != "" {
+		rec.Stop()
+		return true
+	}
+	rec.Finish()
+	return false
 }
 
 // Await waits until a record has the events of a moment again, if it has dropped them.

@@ -36,11 +36,31 @@ type Pending struct {
 	Moves  []Move        `json:"moves"`          // that are possible now
 }
 
-// Tray returns the messages that are pending after everything that happens at a time, the oldest first. The schedule
-// has the faults of the run, from which the tray knows the messages that are held.
-func Tray(rec *record.Run, schedule faults.Schedule, at time.Duration) []Pending {
+// Standstill is a run in which time stands still.
+type Standstill struct {
+	Record    *record.Run
+	Faults    faults.Schedule // of the run; they tell which messages are held
+	FaultsEnd time.Duration
+	At        time.Duration // everything that happens at this time has happened
+}
+
+// Closed returns why no message can be moved any more, or nil.
+func (s Standstill) Closed() error {
+	if s.nextMicrosecond() < s.FaultsEnd {
+		return nil
+	}
+	return fmt.Errorf("messages can only be moved before %v, when the faults end", s.FaultsEnd)
+}
+
+func (s Standstill) nextMicrosecond() time.Duration {
+	return s.At.Truncate(time.Microsecond) + time.Microsecond
+}
+
+// Tray returns the pending messages, the oldest first.
+func (s Standstill) Tray() []Pending {
+	rec, at, closed := s.Record, s.At, s.Closed() != nil
 	made := map[string]time.Duration{} // the latest time of each move that is in force
-	for _, f := range schedule {
+	for _, f := range s.Faults {
 		if f.At <= at && (f.For == 0 || at < f.At+f.For) {
 			made[f.Step.String()] = max(f.At, made[f.Step.String()], 1)
 		}
@@ -59,8 +79,8 @@ func Tray(rec *record.Run, schedule faults.Schedule, at time.Duration) []Pending
 		if m.Fate == sim.KindDeliver {
 			p.Due = m.Ended
 		}
-		if dropped := made[Drop.step(m.Send)]; dropped > 0 && !resent(rec, m.Send, dropped, at) {
-			p.Lost = true
+		dropped := made[Drop.step(m.Send)]
+		if p.Lost = dropped > 0 && !resent(rec, m.Send, dropped, at); p.Lost || closed {
 			tray = append(tray, p)
 			continue
 		}
@@ -91,16 +111,20 @@ func resent(rec *record.Run, send uint64, from, to time.Duration) bool {
 // step returns the text of the fault that makes a move.
 func (m Move) step(id uint64) string { return fmt.Sprintf("%s message %d", m, id) }
 
-// Intervene returns the fault that makes a move with a message of the [Tray]. The fault comes at most a microsecond
-// after the given time, and before the next event. Add it to the run's faults, run again, and go on at its time.
-func Intervene(rec *record.Run, schedule faults.Schedule, at time.Duration, move Move, id uint64) (faults.Fault, error) {
+// Intervene returns the fault that makes a move with a message of the tray. The fault comes at most a microsecond
+// after the standstill, and before the next event. Add it to the run's faults, run again, and go on at its time.
+func (s Standstill) Intervene(move Move, id uint64) (faults.Fault, error) {
+	rec, at := s.Record, s.At
+	if err := s.Closed(); err != nil {
+		return faults.Fault{}, err
+	}
 	if !slices.Contains([]Move{Deliver, Hold, Drop}, move) {
 		return faults.Fault{}, fmt.Errorf("unknown move %q, expected deliver, hold or drop", move)
 	}
 	if !hasMoment(rec, at) {
 		return faults.Fault{}, errors.New("the run is still being replayed to this moment; try again when it is there")
 	}
-	tray := Tray(rec, schedule, at)
+	tray := s.Tray()
 	i := slices.IndexFunc(tray, func(p Pending) bool { return p.ID == id })
 	switch {
 	case i < 0:
@@ -113,7 +137,7 @@ func Intervene(rec *record.Run, schedule faults.Schedule, at time.Duration, move
 	default:
 		return faults.Fault{}, fmt.Errorf("message %d cannot arrive now: %s is down, or the link to it is cut", id, tray[i].To)
 	}
-	when := at.Truncate(time.Microsecond) + time.Microsecond
+	when := s.nextMicrosecond()
 	if next, found := rec.Event(rec.ByTime(at) + 1); found && next.At <= when {
 		when = at + 1
 	}

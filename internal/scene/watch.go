@@ -35,6 +35,7 @@ type Watcher struct {
 // measured is everything from which a scene is built. Its lists only grow, or are replaced.
 type measured struct {
 	every, to, end time.Duration
+	faultsEnd      time.Duration
 	intervals      []*interval
 	members        []member
 	grouped        int // members whose service is known
@@ -60,7 +61,7 @@ func Watch(run *scenarios.Run, rec *record.Run) *Watcher {
 		run: run, record: rec, nodes: map[string]*watched{}, now: &interval{}, operations: map[uint64]Request{},
 		traffic: newTraffic(), measured: measured{every: min(Round(length/mostIntervals), time.Second), end: length},
 	}
-	w.due = w.measured.every
+	w.due, w.measured.faultsEnd = w.measured.every, run.Scenario.Run
 	w.group()
 	run.World.Observe(w)
 	return w

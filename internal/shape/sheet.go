@@ -2,7 +2,6 @@ package shape
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 )
@@ -157,15 +156,6 @@ func wrap(text string, columns, most int) (lines []string) {
 		lines, text = append(lines, line), strings.TrimSpace(text[len(line):])
 	}
 	return append(lines, shorten(text, columns))
-}
-
-// number writes a number with commas between the thousands.
-func number[N int | uint64](n N) string {
-	text := strconv.FormatUint(uint64(n), 10)
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
 }
 
 // widest returns the number of columns of the widest server of some, but at most a third of the sheet.

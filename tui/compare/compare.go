@@ -148,7 +148,7 @@ func (s *Screen) settingsOf(run *play.Session) []scene.Setting {
 	if ended := run.Report() != nil; s.known.tape != run.Latest() || s.known.ended != ended {
 		script := run.Script()
 		all, _ := scene.Settings(script.Base(), script.Options()) // the script runs, so it has no error
-		best, found := scene.WorthComparing(script.Base(), script.Options(), run.Tape().Scene())
+		best, found := scene.WorthComparing(all, run.Tape().Scene())
 		all = slices.DeleteFunc(all, func(x scene.Setting) bool { return x.Service != "" && !x.Common || x.Name == best.Name })
 		if found {
 			all = slices.Insert(all, 0, best)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"time"
+
+	"github.com/orrery-sim/orrery/internal/digits"
 )
 
 // Seconds renders a virtual time for a sentence, to the millisecond at most: 5s, 6.42s.
@@ -28,10 +30,4 @@ func Clock(d time.Duration) string {
 }
 
 // Thousands renders a number so that one sees how large it is: 340,000.
-func Thousands(n uint64) string {
-	s := strconv.FormatUint(n, 10)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+func Thousands(n uint64) string { return digits.Grouped(n) }

@@ -124,9 +124,6 @@ func (p *picture) placeClients(clients []int, y int) {
 	}
 }
 
-// leading are the roles of servers that lead. A system shows one as the field role, or as a field that is true.
-var leading = []string{"leader", "primary", "master", "coordinator", "controller"}
-
 // state returns the sign of a server, and a word for its state.
 func (p *picture) state(i int) (rune, string, draw.Ink) {
 	n := p.view.States[i]
@@ -143,10 +140,8 @@ func (p *picture) state(i int) (rune, string, draw.Ink) {
 	case n.Paused:
 		return '‖', "paused", draw.Warn
 	}
-	for _, role := range leading {
-		if n.Field("role") == role || n.Field(role) == "true" {
-			return '★', role, draw.Leader
-		}
+	if role := scene.LeadingRole(n); role != "" {
+		return '★', role, draw.Leader
 	}
 	return '■', n.Field("role"), draw.Plain
 }
@@ -169,7 +164,7 @@ func (p *picture) details(i int) []string {
 	slices.SortStableFunc(fields, func(a, b sim.Field) int { return importance(a.Name) - importance(b.Name) })
 	for _, f := range fields {
 		switch {
-		case f.Name == "role" || f.Value == "" || f.Value == "false" || f.Value == "true" && slices.Contains(leading, f.Name):
+		case f.Name == "role" || f.Value == "" || f.Value == "false" || f.Value == "true" && f.Name == scene.LeadingRole(n):
 		case f.Value == "true":
 			list = append(list, f.Name)
 		default:

@@ -15,7 +15,7 @@ import (
 // that do not run stand below their service.
 func (p *picture) tiers(height int) {
 	now, at := p.run.Tape().Scene(), p.run.At()
-	from, to := look.Window(now, at)
+	from, to := now.Window(at)
 	shown := slices.Clone(now.Services)
 	room := height - 1
 	if len(shown) > room {

@@ -53,7 +53,7 @@ func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, u
 		run.Close()
 		return start(t.scenario, t.options, budget, nil, 0)
 	}
-	t.scene.Store(&scene.Scene{Every: scene.Round(0), End: t.length})
+	t.scene.Store(&scene.Scene{Every: scene.Round(0), End: t.length, FaultsEnd: s.Run})
 	go rec.execute(run)
 	return t, nil
 }
@@ -77,11 +77,8 @@ func (rec *recorder) execute(run *scenarios.Run) {
 	run.Start()
 	out := run.Pass(t.Stopped)
 	cancelled := t.Stopped()
-	hung := out.Status == sim.Stuck && out.Stack != "" // the hung process still owns the world
-	if hung {
-		t.Run.Stop()
-	} else {
-		t.Finish()
+	hung := scene.EndRecord(t.Run, out)
+	if !hung {
 		rec.watcher.Finish()
 	}
 	rec.publish()

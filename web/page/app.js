@@ -11,7 +11,7 @@ import { keep } from './kept.js';
 import { Lesson } from './lesson.js';
 import { format, parse, same, sound, withText } from './link.js';
 import { Menu } from './menu.js';
-import { TOO_LARGE } from './packed.js';
+import { pack, TOO_LARGE } from './packed.js';
 import { Player } from './player.js';
 import { thumbnail } from './shapes.js';
 import { Story } from './story.js';
@@ -44,7 +44,7 @@ const player = new Player({
   },
 });
 const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
-const story = new Story({ catalog, alone, change: next => open(next, { changed: true, ...tray.isOpen && { at: player.now, play: false } }), tell: i => player.tell(i) });
+const story = new Story({ catalog, alone, change: next => alter(next, tray.isOpen ? { at: player.now, play: false } : {}), tell: i => player.tell(i) });
 const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [next, null]; tabs(); } });
 const course = new Course($('course'));
 const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });
@@ -56,7 +56,7 @@ const tray = new Tray($('tray'), {
   name: () => loaded.run,
   node: i => player.record.nodes[i].name,
   show: moment => player.freeze(moment),
-  add: (fault, at) => open(changed({ faults: [fault] }), { at, play: false, changed: true }),
+  add: (fault, at) => alter(changed({ faults: [fault] }), { at, play: false }),
   closed: () => $('hand').focus(),
 });
 
@@ -72,7 +72,22 @@ const changed = ({ knobs, faults = [] }) => ({ ...ask, knobs: knobs ? { ...ask.k
 /** change runs the scenario with other settings and more faults. The workbench writes them into its text. */
 function change(more, at) {
   if (view === 'bench') bench.write(more, at);
-  else open(changed(more), { at, play: Boolean(more.faults) && !tray.isOpen, changed: true });
+  else alter(changed(more), { at, play: Boolean(more.faults) && !tray.isOpen });
+}
+
+/** alter opens a changed run, without the moves that could now hit other messages. */
+async function alter(next, how) {
+  const before = ask;
+  try {
+    const { faults, text, note: leftOut } = await bench.carry(before, next);
+    const kept = leftOut ? { ...next, faults, ...text && { text, packed: await pack(text) } } : next;
+    if (ask !== before) return;
+    const running = open(kept, { ...how, changed: true });
+    if (leftOut) note(`${leftOut} `, h('button', { onclick: () => open(before, { ...how, changed: true }) }, 'Undo'));
+    await running;
+  } catch (e) {
+    note(e.message);
+  }
 }
 
 /** address writes the link of the ask into the address. */

@@ -6,7 +6,7 @@ import { contents, download } from './files.js';
 import { keep, kept } from './kept.js';
 import { LoadSlider } from './load.js';
 import { pack } from './packed.js';
-/** @import { Ask, Checked, Opened, Query } from './types.js' */
+/** @import { Ask, Carried, Checked, Opened, Query } from './types.js' */
 
 const TYPING = 350; // milliseconds without a key, after which the text runs
 
@@ -110,8 +110,20 @@ export class Bench {
       const text = await this.#query({ import: await contents(files) });
       if (turn !== this.#turn) return;
       this.#ask = { ...this.#ask, seed: '1', mutant: undefined };
+      this.#opened = undefined; // another scenario, not a change of this one
       await this.#replace(text, `The text comes from ${names}.`);
     });
+  }
+
+  /**
+   * carry finds the moves with single messages that do not survive a change. Most runs have none, and need no simulator for that.
+   * @param {Ask} before
+   * @param {Ask} after
+   * @returns {Promise<Carried>}
+   */
+  async carry(before, after) {
+    const mayHaveMoves = [before, after].every(({ text = '', faults = [] }) => /message\s+\d/.test(`${text} ${faults.join(' ')}`));
+    return mayHaveMoves ? this.#query({ carry: { before, after } }) : {};
   }
 
   /**
@@ -134,9 +146,11 @@ export class Bench {
     const before = this.#editor.text;
     this.#editor.change(text);
     await this.#check(same, at);
-    const undo = () => this.#try(() => this.#replace(before, 'The earlier text is back.'));
-    if (this.#editor.text === text && before) this.#status.append(visible(` ${news} `), h('button', { onclick: undo }, 'Undo'));
+    if (this.#editor.text === text && before) this.#status.append(visible(` ${news} `), this.#undo(before));
   }
+
+  /** @param {string} text to go back to */
+  #undo(text) { return h('button', { onclick: () => this.#try(() => this.#replace(text, 'The earlier text is back.')) }, 'Undo'); }
 
   #typed() {
     this.#turn++;
@@ -160,9 +174,16 @@ export class Bench {
     const turn = ++this.#turn, { text } = this.#editor, before = this.#opened;
     /** @type {[Checked, string]} */
     const [checked, packed] = await Promise.all([this.#query({ open: { run: this.#ask.run, seed: '1', text: text || '\n' } }), pack(text)]);
-    if (turn !== this.#turn) return;
-    this.#accept(checked);
     const { opened } = checked;
+    const carried = before && opened ? await this.carry({ ...this.#ask, text: before.text }, { ...this.#ask, text }) : {};
+    if (turn !== this.#turn) return;
+    if (before && carried.text) {
+      this.#editor.amend(carried.text);
+      await this.#check(typed, at);
+      this.#status.append(` ${carried.note} `, this.#undo(before.text));
+      return;
+    }
+    this.#accept(checked);
     if (!opened) return;
     const { seed, mutant = '' } = this.#ask;
     this.#ask = {

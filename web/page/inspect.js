@@ -3,6 +3,7 @@ import { stateAt, windowAt } from './calls.js';
 import { h } from './dom.js';
 import { count, duration, percent, seconds } from './numbers.js';
 import { DOWN } from './record.js';
+import { LEADS } from './look.js';
 import { fields } from './settings.js';
 /** @import { Menu } from './menu.js' */
 /** @import { Call, Observed, Run, Service } from './types.js' */
@@ -57,7 +58,8 @@ export class Inspector {
     const acts = [[`Crash ${name}`, () => `crash ${name}`], [`Pause ${name}`, () => `pause ${name}`]];
     if (run.nodes.filter(other => !other.client).length > 1) acts.splice(1, 0, [`Cut ${name} off`, () => `isolate ${name}`]);
     const title = word === 'running' ? name : `${name}: ${word}`;
-    this.#menu.open(title, opener, [facts(Object.entries(state.fields)), ...this.#faults(run, t, acts)]);
+    const shown = Object.entries(state.fields).filter(([field]) => field !== LEADS);
+    this.#menu.open(title, opener, [facts(shown), ...this.#faults(run, t, acts)]);
   }
 
   /**

@@ -1,5 +1,5 @@
 // How a server looks follows from the fields that it shows (sim.Proc.Show), whatever the system is:
-//   role                      its colour: leader, primary, candidate ...
+//   role                      its colour, if it leads or is a candidate
 //   term, epoch or ballot     who leads now, and who only believes it
 //   log, commit or applied    the end of its log, one square for each entry
 //   running and waiting       its requests, one square for each
@@ -9,7 +9,7 @@
 import { DOWN, LIMPING } from './record.js';
 
 export const CELLS = 7;
-const LEADS = ['leader', 'primary', 'master', 'coordinator'];
+export const LEADS = 'leads as'; // the field that the simulator adds if a server leads
 
 const EPOCHS = ['term', 'epoch', 'ballot'];
 
@@ -64,7 +64,7 @@ export function hitRate(record, nodes, t) {
 }
 
 /** plain writes the first fields that have no picture. A field that is true stands alone, and one that is false is left out. */
-const plain = fields => Object.entries(fields).filter(([name, value]) => name !== 'role' && !EPOCHS.includes(name) && value !== 'false' && value !== '')
+const plain = fields => Object.entries(fields).filter(([name, value]) => !['role', LEADS, fields[LEADS], ...EPOCHS].includes(name) && value !== 'false' && value !== '')
   .slice(0, 2).map(([name, value]) => value === 'true' ? name : `${name} ${value}`).join(', ');
 
 /** recent returns a state with the hits and misses since an earlier one. */
@@ -77,13 +77,13 @@ export function recent(state, before) {
 /** look returns how a server looks beside all others. */
 export function look(state, all) {
   const { condition, fields: f } = state, g = gauge(f), role = f.role ?? '';
-  const kind = condition === DOWN ? 'down' : condition === LIMPING ? 'paused' : LEADS.includes(role) ? (epoch(f) < reached(all, epoch) ? 'deposed' : 'leader') : role.includes('candidate') ? 'candidate' : '';
+  const kind = condition === DOWN ? 'down' : condition === LIMPING ? 'paused' : LEADS in f ? (epoch(f) < reached(all, epoch) ? 'deposed' : 'leader') : role.includes('candidate') ? 'candidate' : '';
   const name = EPOCHS.find(name => name in f);
   return {
     kind,
     quiet: role === 'monitor',
     below: condition === DOWN || !name ? '' : `${name} ${f[name]}`,
-    says: { down: 'crashed', paused: 'paused', deposed: 'believes it leads', candidate: 'candidate', leader: role }[kind] ?? '',
+    says: { down: 'crashed', paused: 'paused', deposed: 'believes it leads', candidate: 'candidate', leader: f[LEADS] }[kind] ?? '',
     cells: condition === DOWN ? all.some(s => gauge(s.fields)) && Array(CELLS).fill('') : g?.cells(f, all),
     text: condition === DOWN ? '' : g ? g.text?.(f) ?? '' : plain(f),
   };

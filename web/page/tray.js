@@ -115,7 +115,7 @@ export class Tray {
     const number = length === 1 ? '1 message is' : `${length || 'No'} messages are`;
     this.#moment = moment;
     this.#status.textContent = `At ${seconds(moment.at_ns / 1000, 6)}, ${number.toLowerCase()} pending.`
-      + (length > MOST ? ` These are the first ${MOST}.` : '');
+      + (length > MOST ? ` These are the first ${MOST}.` : '') + (moment.closed ? ` No more moves: ${moment.closed}.` : '');
     this.#list.replaceChildren(...moment.pending.slice(0, MOST).map(message => this.#row(message, moment)));
     this.#next.disabled = moment.next_ns === undefined;
     if (focused && document.activeElement !== this.#next) this.#status.focus({ preventScroll: true });

@@ -75,6 +75,13 @@ export interface Checked {
   mistakes?: Mistake[];
 }
 
+/** carry.go */
+export interface Carried {
+  faults?: string[];
+  text?: string;
+  note?: string;
+}
+
 /** observed.go */
 export interface Observed {
   headline: string;
@@ -170,6 +177,7 @@ export interface Moment {
   pending: Pending[];
   states: NodeState[];
   next_ns?: number;
+  closed?: string;
 }
 
 export interface Pending {

@@ -71,6 +71,41 @@ func Append(text, field, item string) (string, error) {
 	return d.checked(text[:end] + separator + inline(added) + text[end:])
 }
 
+// CommentOut removes items from the list in a field of the file, and keeps them as comments above the field. An item is a text,
+// or a mapping of one text to another, such as "at 5s: crash n1".
+func CommentOut(text, field, title string, unwanted func(item string) bool) (string, error) {
+	d, err := parse(text)
+	if err != nil {
+		return "", err
+	}
+	list, rest, err := descend(d.root, []string{field})
+	if err != nil || len(rest) > 0 || list.Kind != yaml.SequenceNode {
+		return "", fmt.Errorf("%s is not a list", field)
+	}
+	comment, lines := "# "+title, slices.Clone(d.lines)
+	list.Content = slices.DeleteFunc(list.Content, func(n *yaml.Node) bool {
+		item := n.Value
+		if n.Kind == yaml.MappingNode && len(n.Content) == 2 {
+			item = n.Content[0].Value + ": " + n.Content[1].Value
+		}
+		if !unwanted(item) {
+			return false
+		}
+		comment += "\n#   " + strings.Join(strings.Fields(item), " ")
+		lines[min(n.Line, len(lines))-1] = ""
+		return true
+	})
+	key := d.root.Content[slices.Index(d.root.Content, list)-1]
+	key.HeadComment = strings.TrimSpace(key.HeadComment + "\n" + comment)
+	first := min(key.Line, len(lines)) - 1
+	if list.Style&yaml.FlowStyle != 0 || len(list.Content) == 0 {
+		before := strings.Join(d.lines[:first], "")
+		items := inline(&yaml.Node{Kind: yaml.SequenceNode, Content: list.Content})
+		return d.checked(before + comment + "\n" + field + ": " + items + text[max(d.end(list), len(before)):])
+	}
+	return d.checked(strings.Join(slices.Insert(lines, first, comment+"\n"), ""))
+}
+
 // Has reports whether a file has a value at a path.
 func Has(text string, path ...string) bool {
 	d, err := parse(text)
@@ -79,6 +114,27 @@ func Has(text string, path ...string) bool {
 	}
 	_, rest, err := descend(d.root, path)
 	return err == nil && len(rest) == 0
+}
+
+// Same reports whether two files have the same fields in the same order, except for some. Comments and layout do not count.
+func Same(a, b string, except ...string) bool {
+	var fields [2][]*yaml.Node
+	for i, text := range []string{a, b} {
+		documents, err := yamlfile.Documents("the file", []byte(text))
+		if err != nil || len(documents) != 1 {
+			return false
+		}
+		for pair := range slices.Chunk(documents[0].Content, 2) {
+			if !slices.Contains(except, pair[0].Value) {
+				fields[i] = append(fields[i], pair...)
+			}
+		}
+	}
+	return slices.EqualFunc(fields[0], fields[1], equal)
+}
+
+func equal(a, b *yaml.Node) bool {
+	return a.Kind == b.Kind && a.Value == b.Value && slices.EqualFunc(a.Content, b.Content, equal)
 }
 
 type document struct {

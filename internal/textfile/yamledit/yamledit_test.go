@@ -77,3 +77,18 @@ func FuzzSet(f *testing.F) {
 		}
 	})
 }
+
+func TestCommentOut(t *testing.T) {
+	const comment = "# gone\n#   at 1s: x\n"
+	for text, want := range map[string]string{
+		"a: 1\n\nf:\n  - y # stays\n  - at 1s: x\nb: 2\n": "a: 1\n\n" + comment + "f:\n  - y # stays\nb: 2\n",
+		"a: 1\n\nf:\n  - 'at 1s: x'\n\nb: 2\n":            "a: 1\n\n" + comment + "f: []\n\nb: 2\n",
+		"a: 1\n\nf: [y, 'at 1s: x',\n  z]\n":              "a: 1\n\n" + comment + "f: [y, z]\n",
+		"f:\n- y\n- 'at 1s:\n  x'\n":                      comment + "f:\n  - y\n",
+	} {
+		got, err := yamledit.CommentOut(text, "f", "gone", func(item string) bool { return item == "at 1s: x" })
+		if err != nil || got != want {
+			t.Errorf("%v\n%s\nexpected:\n%s", err, got, want)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/digits"
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -18,19 +19,12 @@ const None = "-"
 // HasServices reports whether a scenario describes services that call each other.
 func HasServices(s *scenarios.Scenario) bool { return s.System.Services != nil }
 
-// Window returns the period around a moment whose numbers are shown. A run has 20 to 100 of them.
-func Window(s *scene.Scene, at time.Duration) (from, to time.Duration) {
-	length := 5 * s.Every
-	from = max(min(at, s.To-1), 0).Truncate(length)
-	return from, from + length
-}
-
 // Count renders a count with commas.
 func Count(n int) string {
 	if n == 0 {
 		return None
 	}
-	return scene.Thousands(n)
+	return digits.Grouped(n)
 }
 
 // Rate renders a number per second, without its unit.

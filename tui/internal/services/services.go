@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/internal/look"
 	"github.com/orrery-sim/orrery/tui/play"
@@ -88,7 +89,7 @@ func (s *Screen) moment() time.Duration {
 
 func (s *Screen) window() (from, to time.Duration) {
 	now, _ := s.scenes()
-	return look.Window(now, s.moment())
+	return now.Window(s.moment())
 }
 
 // level returns the level that is shown. A trace goes when its run does.
@@ -293,7 +294,7 @@ func (s *Screen) openTrace(r scene.Request) {
 	l := &level{depth: spans, of: s.subject(), tape: s.run().Tape()}
 	s.down(l)
 	s.player.Background(func(ctx context.Context) func() {
-		trace, err := scene.TraceOf(ctx, l.tape.Run, r.Event)
+		trace, err := scene.TraceOf(ctx, l.tape.Run, r)
 		return func() {
 			switch {
 			case s.level() != l:
@@ -301,9 +302,6 @@ func (s *Screen) openTrace(r scene.Request) {
 				s.up()
 				s.player.Fail(err)
 			default:
-				if r.To == "" { // the client knows best why it has failed
-					trace.Error = r.Error
-				}
 				l.trace, l.list = trace, draw.List{Count: len(trace.Spans), Selected: trace.Focus}
 			}
 		}
@@ -340,13 +338,12 @@ func (s *Screen) Draw(c *draw.Canvas) {
 // drawHeadline draws the harm and its cause, and returns the number of lines.
 func (s *Screen) drawHeadline(c *draw.Canvas) int {
 	now, before := s.scenes()
-	text, ink := now.Headline, draw.Strong
-	if total := now.Clients.Total; total.Calls == 0 {
-		text, ink = "No request of a client has ended.", draw.Plain
-	} else if text == "" {
-		text, ink = "None of "+look.Count(total.Calls)+" requests failed.", draw.Plain
+	report := s.run().Tape().Progress().Report
+	text, ink := now.Headline(report), draw.Strong
+	if now.Clients.Total.Errors == 0 && (report == nil || report.Outcome() == sim.OK) {
+		ink = draw.Plain
 	}
-	if p := s.run().Tape().Progress(); p.Report == nil {
+	if report == nil {
 		text = "Until " + draw.Seconds(now.To) + ": " + text
 	}
 	if before != nil {
@@ -354,7 +351,7 @@ func (s *Screen) drawHeadline(c *draw.Canvas) int {
 		if failed == look.None {
 			failed = "none"
 		}
-		text += " Grey, " + s.greyName() + ": " + failed + "."
+		text += " Grey, " + s.greyName() + ": " + failed + " failed."
 	}
 	lines := draw.Wrap(text, c.Width()-2)
 	height := max(min(len(lines), c.Height()/7), 2)

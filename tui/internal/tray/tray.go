@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/tui/draw"
@@ -39,15 +38,10 @@ func active(p screen.Player) *play.Session {
 	return runs[i]
 }
 
-// Pending returns the messages that are pending at a moment of the active run.
-func Pending(p screen.Player, at time.Duration) []scene.Pending {
-	run := active(p)
-	return scene.Tray(run.Tape().Run, schedule(run.Script()), at)
-}
-
-// schedule returns the faults of a script's scenario, and the faults added by hand.
-func schedule(script play.Script) faults.Schedule {
-	return slices.Concat(script.Base().Faults, script.Acts)
+// Standstill returns a moment of the active run.
+func Standstill(p screen.Player, at time.Duration) scene.Standstill {
+	t, script := active(p).Tape(), active(p).Script()
+	return scene.Standstill{Record: t.Run, Faults: slices.Concat(script.Base().Faults, script.Acts), FaultsEnd: t.Scene().FaultsEnd, At: at}
 }
 
 // Help says what each move does.
@@ -65,7 +59,7 @@ func Make(p screen.Player, at time.Duration, move scene.Move, m scene.Pending) {
 		return
 	}
 	script := run.Script()
-	f, err := scene.Intervene(run.Tape().Run, schedule(script), at, move, m.ID)
+	f, err := Standstill(p, at).Intervene(move, m.ID)
 	if err == nil {
 		script, err = script.Do(f.At, f.Step.String())
 	}
@@ -79,7 +73,7 @@ func Make(p screen.Player, at time.Duration, move scene.Move, m scene.Pending) {
 
 // pending returns the messages of the moment, and updates the list.
 func (s *Screen) pending() []scene.Pending {
-	list := Pending(s.player, active(s.player).At())
+	list := Standstill(s.player, active(s.player).At()).Tray()
 	s.list.Count, s.list.Selected = len(list), max(min(s.list.Selected, len(list)-1), 0)
 	if i := slices.IndexFunc(list, func(m scene.Pending) bool { return m.ID == s.selected }); i >= 0 {
 		s.list.Selected = i
@@ -225,7 +219,9 @@ func (s *Screen) drawMoves(c *draw.Canvas) {
 			}
 		}
 	}
-	if lines == nil {
+	if err := Standstill(s.player, run.At()).Closed(); err != nil {
+		lines = slices.Insert(lines, 0, "No more: "+err.Error()+".")
+	} else if lines == nil {
 		lines = []string{"None so far. Each one runs the rest again, and the first line shows the verdict. s saves them as a scenario."}
 	}
 	drawLines(c, "your moves", lines)
