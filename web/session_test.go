@@ -121,9 +121,12 @@ func TestDraft(t *testing.T) {
 	if c := answer[checked](t, s, query{Open: &a}); c.Opened == nil || !strings.Contains(a.Text, "tickets") {
 		t.Errorf("%+v in:\n%s", c.Mistakes, a.Text)
 	}
+	const needsPort = "services: {web: {image: nginx, ports: ['${PORT}']}}"
+	answer[string](t, s, query{Import: map[string][]byte{"compose.yaml": []byte(needsPort), ".env": []byte("PORT=80")}})
 	for want, files := range map[string]map[string][]byte{
-		"no file describes services": {"notes.txt": []byte("milk")},
-		"open it alone":              {"compose.yaml": compose, "mine.yaml": file(t, "turned-away.yaml")},
+		"no file describes services":                       {"notes.txt": []byte("milk")},
+		"have no value: PORT; add the project's file .env": {"compose.yaml": []byte(needsPort)},
+		"open it alone":                                    {"compose.yaml": compose, "mine.yaml": file(t, "turned-away.yaml")},
 	} {
 		if _, err := s.answer(query{Import: files}, nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, expected %q", err, want)

@@ -79,8 +79,10 @@ func ReadOutline(files fs.FS, onMachine bool, documents []Document) (*Outline, e
 	}
 	o := &Outline{}
 	project, model, err := o.load(details, onMachine)
+	slices.Sort(o.Unset)
+	o.Unset = slices.Compact(o.Unset)
 	if err != nil {
-		return nil, placed(err, documents)
+		return nil, o.withUnset(placed(err, documents))
 	}
 	for _, name := range serviceOrder(project, documents) {
 		s := sketch(project, name)
@@ -116,9 +118,21 @@ func (o *Outline) load(details types.ConfigDetails, onMachine bool) (*types.Proj
 	}
 	services, _ := model["services"].(map[string]any)
 	project, err := loader.ModelToProject(model, loader.ToOptions(&details, options), details)
-	slices.Sort(o.Unset)
-	o.Unset = slices.Compact(o.Unset)
 	return project, services, err
+}
+
+// withUnset adds the variables without a value to an error, because an empty port or number is its likely cause.
+func (o *Outline) withUnset(err error) error {
+	if len(o.Unset) == 0 || strings.Contains(err.Error(), "\nhint: ") {
+		return err
+	}
+	const most = 3 // names
+	names := strings.Join(o.Unset[:min(len(o.Unset), most)], ", ")
+	if len(o.Unset) > most {
+		names += fmt.Sprintf(" and %d more", len(o.Unset)-most)
+	}
+	first, _, _ := strings.Cut(err.Error(), "\n") // the library repeats it for each service
+	return fmt.Errorf("%s\nhint: these variables have no value: %s; add the project's file .env", strings.TrimRight(first, ": "), names)
 }
 
 // substitute takes a required variable without a value for empty, because a model needs no passwords.
