@@ -26,6 +26,11 @@ func (s *Scene) arrange() {
 		}
 	}
 	layers, rows := map[string]int{Users: 0}, map[string]float64{}
+	for _, service := range s.Services {
+		if len(callers[service.Name]) == 0 && len(outgoing[service.Name]) > 0 { // it starts calls by itself, as a kubelet does
+			layers[service.Name] = 0
+		}
+	}
 	var layered [][]*Service
 	for i := range s.Services {
 		service := &s.Services[i]
@@ -33,7 +38,7 @@ func (s *Scene) arrange() {
 		layer := at(&layered, service.Layer)
 		*layer = append(*layer, service)
 	}
-	for _, layer := range layered {
+	for depth, layer := range layered {
 		for _, service := range layer {
 			for _, caller := range callers[service.Name] {
 				rows[service.Name] += rows[caller] / float64(len(callers[service.Name]))
@@ -42,6 +47,9 @@ func (s *Scene) arrange() {
 		slices.SortStableFunc(layer, func(a, b *Service) int { return cmp.Compare(rows[a.Name], rows[b.Name]) })
 		for row, service := range layer {
 			service.Row, rows[service.Name] = row, float64(row)-float64(len(layer)-1)/2
+			if depth == 0 { // below the clients
+				service.Row, rows[service.Name] = row+1, float64(row+1)
+			}
 		}
 	}
 }

@@ -36,7 +36,7 @@ func (p *picture) tiers(height int) {
 		if broken && ink == draw.Plain {
 			sign, ink = look.Health(scene.Strained)
 		}
-		indent := strings.Repeat(" ", min(service.Layer-1, 6))
+		indent := strings.Repeat(" ", min(max(service.Layer-1, 0), 6))
 		t.Rows, inks = append(t.Rows, []string{
 			string(sign) + " " + indent + service.Name, up, look.Failed(n), look.Count(n.Queue), look.Latency(n.P99), look.CPU(n.CPU),
 			look.Rate(n.Rate),

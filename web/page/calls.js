@@ -9,6 +9,7 @@ import { DOWN } from './record.js';
 
 const THICKEST = 11, PHONE = 520, LINE = 15, SIZE = 11.5, PADDING = 10; // pixels, as in picture.css
 const SMALLEST = 0.78, LARGEST = 1.25; // zoom
+const SCROLLBAR = 16; // pixels, at most
 const NOTABLE = 3; // waiting requests
 const DOTS = 80; // messages at a time
 
@@ -188,8 +189,9 @@ export class Calls {
     this.#room = room;
     const { calls } = this.#shown.observed, least = inColumns(this.#cards, calls, { width: 0, height: 0 });
     const zoom = phone ? 1 : Math.max(SMALLEST, Math.min(LARGEST, (width - 2) / least.width, (height - 2) / least.height));
+    const bar = zoom === SMALLEST ? SCROLLBAR : 2; // one scroll bar must not make the other one necessary
     const layout = phone ? inList(this.#cards, calls, width)
-      : inColumns(this.#cards, calls, { width: (width - 2) / zoom, height: (height - 2) / zoom });
+      : inColumns(this.#cards, calls, { width: (width - bar) / zoom, height: (height - bar) / zoom });
     Object.assign(this.#canvas.style, { zoom, width: `${layout.width}px`, height: `${layout.height}px` });
     layout.boxes.forEach(({ x, y, width, height }, i) => {
       Object.assign(this.#cards[i].element.style, { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
