@@ -47,7 +47,7 @@ func TestChangesLeaveOutDisplacedMoves(t *testing.T) {
 func TestNoMovesAfterTheFaults(t *testing.T) {
 	p := open(t, play.Script{Scenario: load(t, "commit/calm"), For: 2 * time.Second}, "", "2.011s", 140, 30)
 	p.keys("m", "space").sees("No more: messages can only be moved before 2s").keys("h").sees("✗ messages can only be moved before 2s")
-	p.keys("esc", "tab", "tab", "a").sees("break something").lacks("▸ deliver message")
+	p.keys("esc", "tab", "tab", "a").sees("faults end at 2s: go to an earlier moment").lacks("break something")
 }
 
 func TestTraceHasTheErrorOfTheClient(t *testing.T) {
@@ -57,7 +57,7 @@ func TestTraceHasTheErrorOfTheClient(t *testing.T) {
 
 func TestHeadlineAndWindow(t *testing.T) {
 	p := open(t, play.Script{Scenario: load(t, "replica/split-brain")}, "", "", 80, 24)
-	p.keys(":", "services", "enter").sees("The check acknowledged-writes failed. Lost: ", "the oldest by")
+	p.keys(":", "services", "enter").sees(`The check "acknowledged-writes" failed. Lost: `, "the oldest by")
 	open(t, play.Script{Scenario: load(t, write(t, t.TempDir(), kiosk))}, "", "1s", 80, 24).sees("1s to 1.2s")
 }
 

@@ -44,6 +44,10 @@ var (
 // breakSomething offers faults that begin now, and the end of those that were added.
 func (m *Model) breakSomething() {
 	run := m.run()
+	if end := run.Tape().Scene().FaultsEnd; run.Now() >= end {
+		m.Fail(fmt.Errorf("faults end at %s: go to an earlier moment to add one", draw.Seconds(end)))
+		return
+	}
 	list := m.messageMoves()
 	do := func(fault string) func() { return func() { m.do(fault) } }
 	for _, e := range clusterFaults {

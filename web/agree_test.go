@@ -68,7 +68,7 @@ func TestTraceHasTheErrorOfTheClient(t *testing.T) {
 func TestHeadlineAndWindow(t *testing.T) {
 	s := &session{systems: nodes.All}
 	got := run(t, s, Ask{Scenario: "replica/split-brain", Seed: 1}).View.(*overview).Observed.Headline
-	if !strings.HasPrefix(got, "The check acknowledged-writes failed. Lost: ") || !strings.Contains(got, "Stale reads: ") {
+	if !strings.HasPrefix(got, `The check "acknowledged-writes" failed. Lost: `) || !strings.Contains(got, "Stale reads: ") {
 		t.Errorf("the headline is %q", got)
 	}
 	a := turnedAway(t)

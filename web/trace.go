@@ -80,7 +80,7 @@ func (r *recorder) trace(q traceQuery) (*traced, error) {
 	if err != nil {
 		return nil, err
 	}
-	found, err := scene.TraceOf(context.Background(), rec, wanted)
+	found, err := r.scene.Trace(context.Background(), rec, wanted)
 	if errors.Is(err, scene.ErrNoRequest) {
 		return t, nil
 	} else if err != nil {

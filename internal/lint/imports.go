@@ -62,7 +62,7 @@ var layers = []struct{ pkg, may, why string }{
 	{"internal/crash internal/format internal/inventory internal/podspec internal/local internal/firstnode", "", "every layer above the kernel uses them"},
 	{"internal/budget internal/identity internal/sweep", core, "they work with any system"},
 	{"internal/digits", "", "it writes numbers"},
-	{"internal/scene", core + " internal/digits", "both players draw from it, so it must not depend on a system or on a player"},
+	{"internal/scene", core + " internal/digits internal/spans", "both players draw from it, so it must not depend on a system or on a player"},
 	{"internal/shape", core + " internal/digits", "both players use it, for any system"},
 	{"internal/stalls", "sim checker faults", "scenarios, the shrinker and stories use it"},
 	{"internal/crashpoints/points", "sim faults", "simtest uses it"},

@@ -17,7 +17,7 @@ type subject struct {
 func (m *measured) scene() *Scene {
 	s := &Scene{
 		Every: m.every, To: m.to, End: m.end, Services: []Service{}, Calls: []Call{}, Faults: append([]Period{}, m.faults.over...),
-		FaultsEnd: m.faultsEnd, Skipped: m.faults.skipped, intervals: m.intervals, subjects: map[string]subject{},
+		FaultsEnd: m.faultsEnd, Skipped: m.faults.skipped, intervals: m.intervals, subjects: map[string]subject{}, join: m.join,
 	}
 	s.Faults = append(s.Faults, m.faults.active...)
 	slices.SortStableFunc(s.Faults, func(a, b Period) int { return cmp.Compare(a.From, b.From) })

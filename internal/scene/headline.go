@@ -48,17 +48,25 @@ func (s *Scene) Headline(report *scenarios.Report) string {
 // verdict says how a run has ended that is not ok.
 func verdict(report *scenarios.Report) string {
 	if violated := report.ChecksWith(checker.Violated); len(violated) > 0 {
-		return fmt.Sprintf("The check %s failed.", violated[0])
+		return fmt.Sprintf("The check %q failed.", violated[0])
 	}
 	return fmt.Sprintf("Result: %s.", report.Status)
+}
+
+// FailedShare returns the share of the clients' requests that have failed, such as 3.11%, or "none".
+func (s *Scene) FailedShare() string {
+	total := s.Clients.Total
+	if total.Errors == 0 {
+		return "none"
+	}
+	return scenarios.Measure{Value: float64(total.Errors) / float64(total.Calls), Unit: scenarios.UnitShare}.Text()
 }
 
 // failures says how many requests have failed, with which error, and where a queue was long.
 func (s *Scene) failures() string {
 	var all tally
 	s.sum(s.subjects[Users], s.intervals, &all)
-	share := scenarios.Measure{Value: float64(all.errors) / float64(all.calls), Unit: scenarios.UnitShare}
-	text := fmt.Sprintf("%s of %s requests failed", share.Text(), digits.Grouped(all.calls))
+	text := fmt.Sprintf("%s of %s requests failed", s.FailedShare(), digits.Grouped(all.calls))
 	if why := all.commonest(); 2*why.count > all.errors && why.text != "failed" && why.text != "unknown" {
 		how := "most"
 		if why.count == all.errors {

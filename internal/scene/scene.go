@@ -2,7 +2,7 @@
 // events of a run, and the knobs of its scenario. Its types marshal to JSON, with times in nanoseconds.
 //
 //   - [Watch] measures a run while it goes on. Its [Scene] has the call graph, and the numbers of each service over time.
-//   - [Scene.Requests] finds the requests of a moment, and [TraceOf] follows one of them.
+//   - [Scene.Requests] finds the requests of a moment, and [Scene.Trace] follows one of them.
 //   - [Settings], [Source] and [Parse] serve people who change the scenario.
 //   - A [Standstill] lists the pending messages, and delivers, holds or drops one. [Displaced] finds the moves that a change breaks.
 //
@@ -31,6 +31,7 @@ type Scene struct {
 
 	intervals []*interval
 	subjects  map[string]subject // by the name of a service or a replica
+	join      joiner             // can be nil
 }
 
 // Clients are the requests of all clients. Queue is the longest queue of any node, and CPU covers all servers.
@@ -78,7 +79,7 @@ type Numbers struct {
 // Service is a group of nodes that do the same job.
 type Service struct {
 	Name   string `json:"name"`
-	Layer  int    `json:"layer"` // greater than the layers of all its callers; the clients have 0
+	Layer  int    `json:"layer"` // greater than the layers of all its callers; 0 like the clients if it only makes calls
 	Row    int    `json:"row"`   // its place in the layer, near its callers
 	Health Health `json:"health"`
 	Series
@@ -156,7 +157,7 @@ type Period struct {
 
 // Request is one request of a client, or one call on its behalf.
 type Request struct {
-	Event uint64        `json:"event"` // that began it, for [TraceOf]
+	Event uint64        `json:"event"` // that began it, for [Scene.Trace]
 	From  string        `json:"from"`
 	To    string        `json:"to,omitempty"` // empty for the request of a client
 	Text  string        `json:"text"`

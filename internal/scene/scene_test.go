@@ -206,6 +206,9 @@ func TestPodsThatComeLaterAreReplicas(t *testing.T) {
 	if len(web.Replicas) != 10 || web.Health != scene.Well || late.Calls == 0 {
 		t.Errorf("web is %s with %d replicas and %+v at the end", web.Health, len(web.Replicas), late)
 	}
+	if kubelet := w.Service("kubelet"); web.Layer != 1 || kubelet.Layer != 0 || kubelet.Row != 1 {
+		t.Errorf("web has layer %d, and kubelet %d with row %d: expected it below the clients", web.Layer, kubelet.Layer, kubelet.Row)
+	}
 	if word := w.Replica("web-5").WordAt(9 * time.Second); word != scene.Stopped {
 		t.Errorf("web-5 is %s after SIGTERM, expected stopped", word)
 	}
@@ -229,7 +232,7 @@ func TestEveryInnerCallLeadsToItsRequest(t *testing.T) {
 	w := watch(t, parse(t, storm), scenarios.Options{}, 0)
 	late := 0
 	for _, call := range w.Requests("stock", 1300*time.Millisecond, 1310*time.Millisecond) {
-		trace, err := scene.TraceOf(t.Context(), w.record, call)
+		trace, err := w.Trace(t.Context(), w.record, call)
 		if err != nil {
 			t.Fatalf("%+v: %v", call, err)
 		}
@@ -260,7 +263,7 @@ settle: 0s
 	r := w.Requests(scene.Users, 2400*time.Millisecond, 2400*time.Millisecond)[0]
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	if trace, err := scene.TraceOf(ctx, w.record, r); err != nil || trace.Took != r.Took || len(trace.Spans) != 3 {
+	if trace, err := w.Trace(ctx, w.record, r); err != nil || trace.Took != r.Took || len(trace.Spans) != 3 {
 		t.Errorf("%+v, %v: expected the three spans of %+v", trace, err, r)
 	}
 }
@@ -268,7 +271,7 @@ settle: 0s
 func TestTraceOfAFailedRequestPointsAtTheError(t *testing.T) {
 	w := watch(t, parse(t, diamond), scenarios.Options{}, 0)
 	r := w.Requests(scene.Users, w.Worst, w.Worst)[0]
-	trace, err := scene.TraceOf(t.Context(), w.record, r)
+	trace, err := w.Trace(t.Context(), w.record, r)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,7 +42,7 @@ type Span struct {
 // Log is a line that a node has logged for a request, an error, or something that has hit the request.
 type Log struct {
 	At    time.Duration `json:"at_ns"`
-	Event uint64        `json:"event"`
+	Event uint64        `json:"event"` // 0 if a program has exported the line with a span
 	Node  string        `json:"node,omitempty"`
 	Text  string        `json:"text"`
 	Error bool          `json:"error,omitempty"`
@@ -54,9 +54,12 @@ var ErrNoRequest = errors.New("this event belongs to no operation of a client")
 // errGone is the error for events that a record has dropped, and cannot record again.
 var errGone = errors.New("the record no longer has the events of this moment")
 
-// TraceOf returns the trace of a request of a client, or of the one that has led to a call. It waits for events that are
+// joiner adds the spans that programs have exported to those of one operation.
+type joiner func(traced []*record.Span) []*record.Span
+
+// Trace returns the trace of a request of a client, or of the one that has led to a call. It waits for events that are
 // still to come, or that the record has dropped: see [Replay].
-func TraceOf(ctx context.Context, rec *record.Run, r Request) (*Trace, error) {
+func (s *Scene) Trace(ctx context.Context, rec *record.Run, r Request) (*Trace, error) {
 	place := rec.Context(r.Event)
 	if place.Root == 0 {
 		return nil, ErrNoRequest
@@ -69,12 +72,15 @@ func TraceOf(ctx context.Context, rec *record.Run, r Request) (*Trace, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.join != nil {
+		spans = s.join(spans)
+	}
 	root := slices.IndexFunc(spans, func(s *record.Span) bool { return s.ID == place.Root })
 	if root < 0 {
 		return nil, ErrNoRequest
 	}
 	t := &Trace{Text: spans[root].Name, Client: spans[root].Node, Start: spans[root].Start, Took: spans[root].Took()}
-	t.add(spans[root], childrenOf(spans, place.Root), 0)
+	t.add(spans[root], childrenOf(spans, place.Root), 0, place.Root)
 	t.Logs, t.Error = logsOf(rec, spans), t.Spans[0].Error
 	origin := t.origin()
 	if r.To == "" { // the client knows best why it has failed
@@ -109,10 +115,13 @@ func childrenOf(spans []*record.Span, root uint64) map[uint64][]*record.Span {
 // Unfinished is the error of a span that was still open when the trace ended.
 const Unfinished = "unfinished"
 
-// add adds a span and all below it.
-func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth int) {
+// add adds a span and all below it. The span of a program has no event of its own, so it gets its parent's.
+func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth int, event uint64) {
+	if s.Kind != record.SpanProgram {
+		event = s.ID &^ record.QueueBit
+	}
 	row := Span{
-		Event: s.ID &^ record.QueueBit, Depth: depth, Kind: s.Kind.String(), Node: s.Node, Peer: s.Peer, Name: s.Name, Title: s.Title(),
+		Event: event, Depth: depth, Kind: s.Kind.String(), Node: s.Node, Peer: s.Peer, Name: s.Name, Title: s.Title(),
 		Start: s.Start, Took: s.Took(), Error: s.Error,
 	}
 	if strings.HasPrefix(row.Error, Unfinished) {
@@ -124,7 +133,7 @@ func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth in
 		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.StartEvent, b.StartEvent))
 	})
 	for _, child := range below {
-		t.add(child, children, depth+1)
+		t.add(child, children, depth+1, event)
 	}
 }
 
@@ -153,6 +162,10 @@ func logsOf(rec *record.Run, spans []*record.Span) []Log {
 	seen := map[uint64]bool{}
 	for _, s := range spans {
 		for _, m := range s.Marks {
+			if s.Kind == record.SpanProgram {
+				logs = append(logs, Log{At: m.At, Node: s.Node, Text: m.Name})
+				continue
+			}
 			e, _ := rec.Event(m.Event)
 			if root := rec.Context(m.Event).Root; seen[m.Event] || e.Kind == sim.KindNote && root != 0 && root != s.Trace {
 				continue
@@ -168,7 +181,7 @@ func logsOf(rec *record.Run, spans []*record.Span) []Log {
 			logs = append(logs, Log{s.End, s.EndEvent, s.Node, "call of " + s.Name + " at " + s.Peer + " fails: " + s.Error, true})
 		}
 	}
-	slices.SortStableFunc(logs, func(a, b Log) int { return cmp.Compare(a.Event, b.Event) })
+	slices.SortStableFunc(logs, func(a, b Log) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Event, b.Event)) })
 	return logs
 }
 

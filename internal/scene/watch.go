@@ -36,6 +36,7 @@ type Watcher struct {
 type measured struct {
 	every, to, end time.Duration
 	faultsEnd      time.Duration
+	join           joiner
 	intervals      []*interval
 	members        []member
 	grouped        int // members whose service is known
@@ -61,7 +62,7 @@ func Watch(run *scenarios.Run, rec *record.Run) *Watcher {
 		run: run, record: rec, nodes: map[string]*watched{}, now: &interval{}, operations: map[uint64]Request{},
 		traffic: newTraffic(), measured: measured{every: min(Round(length/mostIntervals), time.Second), end: length},
 	}
-	w.due, w.measured.faultsEnd = w.measured.every, run.Scenario.Run
+	w.due, w.measured.faultsEnd, w.measured.join = w.measured.every, run.Scenario.Run, watchExports(run)
 	w.group()
 	run.World.Observe(w)
 	return w

@@ -44,12 +44,19 @@ var traceParent = regexp.MustCompile(`\r\nTraceparent: (` + inventory.TraceParen
 
 // Event implements sim.Observer. The first message with a trace is that of its client. Later ones are of programs.
 func (j *Joiner) Event(e *sim.Event) {
+	if trace := traceOf(e); trace != "" {
+		j.calls[trace] = cmp.Or(j.calls[trace], e.Number)
+	}
+}
+
+// traceOf returns the ID of the trace in a message that an event sends, or "".
+func traceOf(e *sim.Event) string {
 	if text, ok := e.Body.([]byte); ok && e.Kind == sim.KindSend {
 		if m := traceParent.FindSubmatch(text); m != nil {
-			trace := string(m[1][len("00-"):])
-			j.calls[trace] = cmp.Or(j.calls[trace], e.Number)
+			return string(m[1][len("00-"):])
 		}
 	}
+	return ""
 }
 
 // Add adds a span of the tracer.

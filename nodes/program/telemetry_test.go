@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/internal/spans"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -41,6 +42,40 @@ settle: 500ms
 
 func TestSpansJoinTraces(t *testing.T) {
 	checkSpans(t, exporter(t, ""), nil, "charge the card [server] 250 in serve GET /")
+}
+
+func TestPlayersShowExportedSpans(t *testing.T) {
+	s, o, rec := exporter(t, ""), scenarios.Options{Seed: 1}, record.New(record.Options{})
+	var watcher *scene.Watcher
+	watched := o
+	watched.Observe = func(r *scenarios.Run) {
+		rec.Watch(r.World)
+		watcher = scene.Watch(r, rec)
+	}
+	if runOnce(t, s, watched).Hash != runOnce(t, s, o).Hash {
+		t.Error("a player changes the hash")
+	}
+	rec.Finish()
+	seen := watcher.Scene()
+	request := seen.Requests(scene.Users, 200*time.Millisecond, 300*time.Millisecond)[0]
+	for range 2 { // asking changes nothing
+		trace, err := seen.Trace(t.Context(), rec, request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, span := range trace.Spans {
+			if span.Kind == "serve" || span.Kind == "program" || span.Peer == span.Node {
+				got = append(got, fmt.Sprint(span.Depth, " ", span.Name))
+			}
+			if span.Event > rec.Events() {
+				t.Errorf("%+v has no event to go to", span)
+			}
+		}
+		if want := "2 GET /, 3 charge the card"; strings.Join(got, ", ") != want {
+			t.Errorf("the trace has %q, expected %q", got, want)
+		}
+	}
 }
 
 // checkSpans expects that most operations have the span "charge the card" of 20 ms, and that asking for it changes no hash.

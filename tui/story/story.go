@@ -200,8 +200,9 @@ func (s *Screen) play(passed time.Duration) {
 
 // told is what is known about a run.
 type told struct {
-	asked bool // the sentences are there, or will be soon
-	harm  string
+	asked   bool // the sentences are there, or will be soon
+	written bool // they are there
+	harm    string
 	scenarios.Story
 }
 
@@ -258,7 +259,7 @@ func (s *Screen) ask() {
 				found.Sentences = append(found.Sentences, scenarios.Sentence{At: report.At, Event: report.Events, Text: text})
 			}
 			return func() {
-				about.Story = *found
+				about.Story, about.written = *found, true
 				s.viewer.Prepare()
 			}
 		})
@@ -340,11 +341,13 @@ func (s *Screen) drawSentences(c *draw.Canvas) {
 			to = len(lines)
 		}
 	}
-	if !about.asked {
+	if !about.written {
 		p := s.run().Tape().Progress()
 		waiting := fmt.Sprintf("The run is at %.0fs of %.0fs. Its story comes at the end.", p.At.Seconds(), p.End.Seconds())
 		if p.Ended && p.Report == nil {
 			waiting = "Only a run that comes to its end has a story."
+		} else if p.Ended {
+			waiting = "The run has ended. Its story comes in a moment."
 		}
 		for _, text := range draw.Wrap(waiting, c.Width()) {
 			lines = append(lines, line{text, -1, false})

@@ -11,7 +11,6 @@ import (
 	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui/draw"
-	"github.com/orrery-sim/orrery/tui/internal/look"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"
 	"github.com/orrery-sim/orrery/tui/tape"
@@ -294,7 +293,7 @@ func (s *Screen) openTrace(r scene.Request) {
 	l := &level{depth: spans, of: s.subject(), tape: s.run().Tape()}
 	s.down(l)
 	s.player.Background(func(ctx context.Context) func() {
-		trace, err := scene.TraceOf(ctx, l.tape.Run, r)
+		trace, err := l.tape.Scene().Trace(ctx, l.tape.Run, r)
 		return func() {
 			switch {
 			case s.level() != l:
@@ -347,11 +346,7 @@ func (s *Screen) drawHeadline(c *draw.Canvas) int {
 		text = "Until " + draw.Seconds(now.To) + ": " + text
 	}
 	if before != nil {
-		failed := look.Failed(before.Clients.Total)
-		if failed == look.None {
-			failed = "none"
-		}
-		text += " Grey, " + s.greyName() + ": " + failed + " failed."
+		text += " Grey, " + s.greyName() + ": " + before.FailedShare() + " failed."
 	}
 	lines := draw.Wrap(text, c.Width()-2)
 	height := max(min(len(lines), c.Height()/7), 2)

@@ -46,7 +46,7 @@ func (s *Screen) drawTrace(c *draw.Canvas, l *level) {
 // title describes a span below its parent, in few words.
 func title(s *scene.Span) string {
 	switch s.Kind {
-	case "operation":
+	case "operation", "program":
 		return s.Node + " " + s.Name
 	case "call":
 		return "→ " + s.Peer + " " + s.Name
@@ -88,7 +88,7 @@ func drawSpans(c *draw.Canvas, l *level) {
 			text, ink, bar = text+" ✗ "+s.Error, draw.Bad, draw.Bad
 		case s.Kind == "queue":
 			ink, bar = draw.Warn, draw.Warn
-		case s.Kind != "call" && s.Kind != "serve" && s.Kind != "operation":
+		case !slices.Contains([]string{"call", "serve", "operation", "program"}, s.Kind):
 			ink = draw.Dim
 		}
 		x := 2 + min(s.Depth, bars.x/3)
