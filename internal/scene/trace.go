@@ -82,6 +82,7 @@ func (s *Scene) Trace(ctx context.Context, rec *record.Run, r Request) (*Trace, 
 	t := &Trace{Text: spans[root].Name, Client: spans[root].Node, Start: spans[root].Start, Took: spans[root].Took()}
 	t.add(spans[root], childrenOf(spans, place.Root), 0, place.Root)
 	t.Logs, t.Error = logsOf(rec, spans), t.Spans[0].Error
+	t.endAnswered()
 	origin := t.origin()
 	if r.To == "" { // the client knows best why it has failed
 		t.Error = r.Error
@@ -135,6 +136,22 @@ func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth in
 	for _, child := range below {
 		t.add(child, children, depth+1, event)
 	}
+}
+
+// endAnswered ends the only call of a request that has succeeded, if the trace lacks its answer. All goroutines of a program
+// are one process, so the record cannot tell for which request one of them wakes from a timer.
+func (t *Trace) endAnswered() {
+	isOwn := func(s Span) bool { return s.Depth == 1 && s.Kind == record.SpanCall.String() }
+	i := slices.IndexFunc(t.Spans, isOwn)
+	if t.Error != "" || i < 0 || t.Spans[i].Error != Unfinished || slices.ContainsFunc(t.Spans[i+1:], isOwn) {
+		return
+	}
+	for k := i; k < len(t.Spans); k++ {
+		if s := &t.Spans[k]; s.Error == Unfinished {
+			s.Took = max(t.Start+t.Took-s.Start, 0)
+		}
+	}
+	t.Spans[i].Error = ""
 }
 
 // origin returns the span in which the error of the request began. From the root on, it follows the last child that

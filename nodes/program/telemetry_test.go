@@ -68,8 +68,8 @@ func TestPlayersShowExportedSpans(t *testing.T) {
 			if span.Kind == "serve" || span.Kind == "program" || span.Peer == span.Node {
 				got = append(got, fmt.Sprint(span.Depth, " ", span.Name))
 			}
-			if span.Event > rec.Events() {
-				t.Errorf("%+v has no event to go to", span)
+			if span.Event > rec.Events() || span.Took > trace.Took || span.Kind == "call" && span.Error != "" {
+				t.Errorf("%+v has no event to go to, or outlasts its request", span)
 			}
 		}
 		if want := "2 GET /, 3 charge the card"; strings.Join(got, ", ") != want {

@@ -78,10 +78,10 @@ func drawSpans(c *draw.Canvas, l *level) {
 	}
 	for i := first; i < last; i++ {
 		s, y := &t.Spans[i], i-first
-		text, ink, bar := title(s), draw.Plain, draw.Series1
+		text, length, ink, bar := title(s), orZero(look.Latency(s.Took)), draw.Plain, draw.Series1
 		switch {
 		case s.Error == scene.Unfinished:
-			text, ink, bar = text+" (unfinished)", draw.Dim, draw.Dim
+			text, length, ink, bar = text+" (unfinished)", look.None, draw.Dim, draw.Dim
 		case s.Error != "" && s.Depth == 0:
 			text, ink, bar = text+" ✗", draw.Bad, draw.Bad
 		case s.Error != "":
@@ -93,7 +93,7 @@ func drawSpans(c *draw.Canvas, l *level) {
 		}
 		x := 2 + min(s.Depth, bars.x/3)
 		body.Fit(x, y, bars.x-took-x, text, ink)
-		body.Right(bars.x-1, y, orZero(look.Latency(s.Took)), draw.Plain)
+		body.Right(bars.x-1, y, length, draw.Plain)
 		for b := bars.column(max(s.Start-t.Start, 0)); b <= bars.column(s.Start+s.Took-t.Start); b++ {
 			body.Set(bars.x+b, y, '▬', bar)
 		}
