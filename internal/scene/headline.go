@@ -14,7 +14,8 @@ import (
 )
 
 // Headline returns the harm and its cause. A broken promise comes before failed requests. So do lost writes and stale reads,
-// also if no check forbids them. The report is nil while the run goes on.
+// also if no check forbids them, and beside these a few failed requests are not worth a sentence.
+// The report is nil while the run goes on.
 func (s *Scene) Headline(report *scenarios.Report) string {
 	var wrong, slow []string
 	if report != nil {
@@ -26,14 +27,15 @@ func (s *Scene) Headline(report *scenarios.Report) string {
 				slow = append(slow, harm)
 			}
 		}
-		if report.Outcome() != sim.OK {
-			wrong = slices.Insert(wrong, 0, verdict(report))
-		}
 	}
 	total := s.Clients.Total
+	tellsErrors := total.Errors > 0 && (len(wrong) == 0 || total.Health() == Failing)
+	if report != nil && report.Outcome() != sim.OK {
+		wrong = slices.Insert(wrong, 0, verdict(report))
+	}
 	none := fmt.Sprintf("None of %s requests failed.", digits.Grouped(total.Calls))
 	switch {
-	case total.Errors > 0:
+	case tellsErrors:
 		return strings.Join(append(wrong, s.failures()), " ")
 	case len(wrong) > 0:
 		return strings.Join(wrong, " ")

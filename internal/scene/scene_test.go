@@ -287,3 +287,15 @@ func BenchmarkRetryStorm(b *testing.B) {
 		watch(b, s, scenarios.Options{}, 0)
 	}
 }
+
+func TestHeadlinePutsWrongAnswersFirst(t *testing.T) {
+	w := watch(t, parse(t, diamond), scenarios.Options{}, 0)
+	w.report.Lost = new(3)
+	if got := w.Headline(w.report); !strings.HasPrefix(got, "Lost: 3 acknowledged writes. ") || !strings.Contains(got, "rate limit") {
+		t.Errorf("with many errors: %q", got)
+	}
+	w.Clients.Total.Errors = 1
+	if got := w.Headline(w.report); got != "Lost: 3 acknowledged writes." {
+		t.Errorf("with one error: %q", got)
+	}
+}
