@@ -13,8 +13,10 @@ func TestReadmePictures(t *testing.T) {
 	if !*renew {
 		t.Skip("it needs the flag -renew")
 	}
-	b := visit(t, "#/story?run=raft/minority-leader&seed=2&mutant=reads-without-quorum&format=1&at=6.318")
+	b := visit(t, "")
 	b.call("Emulation.setScrollbarsHidden", map[string]any{"hidden": true}, nil)
+	b.follow("#/story?run=raft/minority-leader&seed=2&mutant=reads-without-quorum&format=1&at=6.3184", "raft/minority-leader")
+	b.see(".message.lost", "lost")
 	b.see(".server.deposed", "believes it leads")
 	b.see(".client.bad", "stale")
 	b.screenshot("../docs/pictures/page.png")

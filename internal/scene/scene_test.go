@@ -289,7 +289,7 @@ func BenchmarkRetryStorm(b *testing.B) {
 }
 
 func TestHeadlinePutsWrongAnswersFirst(t *testing.T) {
-	w := watch(t, parse(t, diamond), scenarios.Options{}, 0)
+	w := watch(t, parse(t, strings.Replace(diamond, "settle: 0s", "settle: 1s", 1)), scenarios.Options{}, 0)
 	w.report.Lost = new(3)
 	if got := w.Headline(w.report); !strings.HasPrefix(got, "Lost: 3 acknowledged writes. ") || !strings.Contains(got, "rate limit") {
 		t.Errorf("with many errors: %q", got)
