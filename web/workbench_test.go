@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"fmt"
 	"net/url"
 	"strings"
 	"testing"
@@ -66,6 +67,9 @@ func TestCureTheShop(t *testing.T) {
 // TestWorkbench changes a file in each way, and makes mistakes.
 func TestWorkbench(t *testing.T) {
 	b := visit(t, "")
+	b.drop("overlaps.js")
+	b.see(".status .wrong", "")
+	b.see(editor, "scenario: minority-leader")
 	b.drop("turned-away.yaml")
 	b.see("#harm", "rate limit")
 	b.see("#shows", "<img src=x")
@@ -224,4 +228,26 @@ func TestMovesAfterAChange(t *testing.T) {
 	b.follow("#/story?run=queue/peak&format=1&at=5", "queue/peak")
 	b.click("#pictures button", "Machines")
 	b.see(".server.leader .says", "controller")
+}
+
+// TestLargeGraphOpensAtTheWorst: the only failing service lies at the end of a long column.
+func TestLargeGraphOpensAtTheWorst(t *testing.T) {
+	var users, services []string
+	for i := range 30 {
+		users, services = append(users, fmt.Sprintf("s%02d.get: 5/s", i)), append(services, fmt.Sprintf("s%02d: {get: [1ms]}", i))
+	}
+	b := visit(t, "#/bench")
+	b.see(editor, "scenario: ")
+	text := fmt.Sprintf("scenario: wide\nusers: {%s}\nservices: {%s}\nfaults: ['at 0s: kill s29']\nrun: 2s\nsettle: 1s\n",
+		strings.Join(users, ", "), strings.Join(services, ", "))
+	b.replace(editor, b.eval(`document.querySelector('textarea').value`), text)
+	b.see("[data-service=s29]", "s29")
+	b.frame()
+	const isInView = `{
+		const card = document.querySelector('[data-service=s29]'), { x, y, width, height } = card.getBoundingClientRect();
+		card.contains(document.elementFromPoint(x + width / 2, y + height / 2)) && document.querySelector('#calls').scrollTop > 0;
+	}`
+	if b.eval(isInView) != "true" {
+		t.Error("the card of s29 is out of view")
+	}
 }

@@ -227,6 +227,7 @@ if (!alone) {
     if (view !== 'bench') {
       history.pushState(null, '', format({ view: 'bench', ask: { ...ask, knobs: undefined, faults: undefined } }));
       await follow();
+      await bench.show(ask); // its text stays if the files are refused
     }
     bench.import(files);
   });

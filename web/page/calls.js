@@ -9,6 +9,7 @@ import { DOWN } from './record.js';
 
 const THICKEST = 11, PHONE = 520, LINE = 15, SIZE = 11.5, PADDING = 10; // pixels, as in picture.css
 const SMALLEST = 0.78, LARGEST = 1.25; // zoom
+export const CLIENTS = 'clients'; // the name of their card, which no service can have
 const SCROLLBAR = 16; // pixels, at most
 const NOTABLE = 3; // waiting requests
 const DOTS = 80; // messages at a time
@@ -63,7 +64,7 @@ class Card {
     const lines = [
       widthOf(`${service.name} ${service.replicas.length}/${service.replicas.length}`, 13, true),
       widthOf(fastest, SIZE) + widthOf(' 100% errors', SIZE, true),
-      widthOf(service.layer === 0 ? '' : 'p99 888 ms  CPU 100%', SIZE),
+      widthOf(service.name === CLIENTS ? '' : 'p99 888 ms  CPU 100%', SIZE),
     ];
     this.width = Math.ceil(Math.max(...lines)) + 2 * PADDING;
     this.height = 10 + LINE * (noted ? 4 : 3);
@@ -82,14 +83,14 @@ class Card {
     const numbers = service.windows[window], queue = numbers.queue ?? 0;
     const states = service.replicas.map(replica => stateAt(replica, t)).filter(word => word !== 'not started' && word !== 'stopped');
     const running = states.filter(word => word === 'running' || word === 'stopping').length;
-    write(up, service.layer === 0 ? '' : running < states.length ? `${running}/${states.length}` : `×${running}`);
+    write(up, service.name === CLIENTS ? '' : running < states.length ? `${running}/${states.length}` : `×${running}`);
     up.className = running < states.length ? 'up short' : 'up';
     write(rate, `${count(numbers.rate)}/s`);
     write(errors, numbers.errors ? `${percent(numbers.errors)} errors` : 'no errors');
     write(p99, `p99 ${duration(numbers.p99)}`);
-    write(cpu, service.layer === 0 ? '' : `CPU ${percent(numbers.cpu ?? 0)}`);
+    write(cpu, service.name === CLIENTS ? '' : `CPU ${percent(numbers.cpu ?? 0)}`);
     if (note.isConnected) write(note, queue >= NOTABLE ? `${count(queue)} waiting` : hitRate(run, service.nodes, t));
-    const marked = service.layer > 0 && service.nodes.some(node => told.includes(node));
+    const marked = service.name !== CLIENTS && service.nodes.some(node => told.includes(node));
     this.element.className = `service ${numbers.health} ${marked ? 'told' : ''}`;
   }
 }
@@ -151,6 +152,7 @@ export class Calls {
   /** @type {{ run: Run, observed: Observed, busiest: number } | undefined} */
   #shown;
   #room = '';
+  #unseen = false; // another scenario, which has not been placed yet
 
   /**
    * @param {HTMLElement} box
@@ -168,6 +170,7 @@ export class Calls {
    */
   show(run, observed) {
     const { services, calls } = observed, focused = document.activeElement?.getAttribute('data-service');
+    this.#unseen ||= this.#shown?.run.end.view.opened.name !== run.end.view.opened.name;
     this.#shown = { run, observed, busiest: Math.max(1, ...calls.map(call => Math.max(...call.calls))) };
     this.#serviceOf = new Map(services.flatMap((service, i) => service.nodes.map(node => [node, i])));
     this.#cards = services.map(service => new Card(service, run, element => this.#pick.service(service, element)));
@@ -197,6 +200,11 @@ export class Calls {
       Object.assign(this.#cards[i].element.style, { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
     });
     layout.arrows.forEach((arrow, i) => this.#arrows[i].place(arrow));
+    if (this.#unseen && !phone) { // a graph that is larger than its room opens at the worst service, which follows the clients
+      const worst = layout.boxes[1] ?? layout.boxes[0];
+      this.#box.scrollTo((worst.x + worst.width) * zoom - width + 2 * bar, (worst.y + worst.height / 2) * zoom - height / 2);
+    }
+    this.#unseen = false;
   }
 
   /**

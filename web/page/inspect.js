@@ -1,5 +1,5 @@
 // What the menus of servers, cards and arrows show, and what people can change there.
-import { stateAt, windowAt } from './calls.js';
+import { CLIENTS, stateAt, windowAt } from './calls.js';
 import { h } from './dom.js';
 import { count, duration, percent, seconds } from './numbers.js';
 import { DOWN } from './record.js';
@@ -70,7 +70,7 @@ export class Inspector {
   service(service, opener) {
     const { run, t } = this.#desk.pause(), { observed, opened } = run.end.view;
     if (!observed) return;
-    const window = windowAt(observed, t), numbers = service.windows[window], clients = service.layer === 0;
+    const window = windowAt(observed, t), numbers = service.windows[window], clients = service.name === CLIENTS;
     const worst = numbers.errors ? 'a failed request' : 'the slowest request';
     const which = this.#desk.alone ? 'a request near this moment' : worst; // such a page carries only a few
     const trace = () => {

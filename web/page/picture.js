@@ -139,8 +139,8 @@ export class Picture {
     const { observed } = run.end.view, earlier = before?.end.view.observed?.headline;
     const aboutRequests = observed?.labelled || run.end.report.outcome === 'ok';
     $('harm').textContent = visible(observed?.headline ?? '');
-    $('verdict').textContent = visible(run.end.story.at(-1)?.text ?? '');
-    $('verdict').className = run.end.report.outcome === 'ok' ? '' : 'wrong';
+    const repeats = observed && run.end.report.outcome !== 'ok'; // the headline begins with such a result
+    $('verdict').textContent = repeats ? '' : visible(run.end.story.at(-1)?.text ?? '');
     $('worst').hidden = !aboutRequests || !observed?.chart.failed.some(rate => rate > 0);
     $('earlier').textContent = earlier && earlier !== observed?.headline ? visible(`Before: ${earlier}`) : '';
   }

@@ -31,7 +31,8 @@ function waterfall(trace) {
   const length = Math.max(1, Math.min(3 * trace.took, Math.max(...trace.spans.map(span => span.start + span.took - trace.start))));
   const heading = h('h3', { tabindex: -1 }, 'Logs');
   const jump = trace.spans.length > SCREENFUL ? h('button', { onclick: () => heading.focus() }, 'Go to its logs') : null;
-  const outcome = trace.error ? `failed after ${duration(trace.took)}: ${trace.error}` : `took ${duration(trace.took)}`;
+  const when = trace.took ? `after ${duration(trace.took)}` : 'at once';
+  const outcome = trace.error ? `failed ${when}: ${trace.error}` : `took ${duration(trace.took)}`;
   const logs = trace.logs.map(log => h('li', { class: log.error ? 'failed' : '' },
     h('time', {}, log.at > trace.start ? `+${duration(log.at - trace.start)}` : '0'), ' ',
     h('b', {}, log.node), ' ', h('span', {}, log.text)));
@@ -109,7 +110,7 @@ export class Traces {
     if (!traced?.trace) return [h('p', { class: 'lead' }, `No request of a client ended${where}. Click another moment in the charts.`)];
     const choices = traced.requests.map(({ event, text, took, failed }) => h('button', {
       class: failed ? 'failed' : '', 'aria-pressed': String(event === traced.event), onclick: () => this.open({ ...wish, event }),
-    }, `${failed ? '✕ ' : ''}${text}, ${duration(took)}`));
+    }, `${failed ? '✕ ' : ''}${text}, ${took ? duration(took) : 'at once'}`));
     const heading = choices.length > 1 ? `The worst requests${where}:` : `The worst request${where}.`;
     return [h('div', { class: 'requests' }, h('span', {}, heading), choices.length > 1 ? choices : []), ...waterfall(traced.trace)];
   }

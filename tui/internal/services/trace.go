@@ -17,10 +17,13 @@ func (s *Screen) drawTrace(c *draw.Canvas, l *level) {
 		c.Fit(1, 0, c.Width()-2, "The run is repeated, to find the events of this request.", draw.Dim)
 		return
 	}
-	request, took := fmt.Sprintf("%s of %s at %s", t.Text, t.Client, draw.Moment(t.Start)), orZero(look.Latency(t.Took))
-	text, ink := request+": ok after "+took, draw.Strong
+	request, when := fmt.Sprintf("%s of %s at %s", t.Text, t.Client, draw.Moment(t.Start)), "at once"
+	if t.Took > 0 {
+		when = "after " + look.Latency(t.Took)
+	}
+	text, ink := request+": ok "+when, draw.Strong
 	if t.Error != "" {
-		text, ink = "✗ "+request+" failed after "+took+": "+t.Error, draw.Bad
+		text, ink = "✗ "+request+" failed "+when+": "+t.Error, draw.Bad
 	}
 	y := 0
 	for _, line := range draw.Wrap(text, c.Width()-2) {
