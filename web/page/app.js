@@ -44,7 +44,12 @@ const player = new Player({
   },
 });
 const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
-const story = new Story({ catalog, alone, change: next => alter(next, tray.isOpen ? { at: player.now, play: false } : {}), tell: i => player.tell(i) });
+const story = new Story({
+  catalog,
+  alone,
+  change: next => alter(next, tray.isOpen ? { at: player.now, play: false } : {}),
+  tell: i => player.tell(i),
+});
 const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [next, null]; tabs(); } });
 const course = new Course($('course'));
 const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });

@@ -1,9 +1,9 @@
 // What the menus of servers, cards and arrows show, and what people can change there.
 import { CLIENTS, stateAt, windowAt } from './calls.js';
 import { h } from './dom.js';
+import { LEADS } from './look.js';
 import { count, duration, percent, seconds } from './numbers.js';
 import { DOWN } from './record.js';
-import { LEADS } from './look.js';
 import { fields } from './settings.js';
 /** @import { Menu } from './menu.js' */
 /** @import { Call, Observed, Run, Service } from './types.js' */

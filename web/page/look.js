@@ -64,7 +64,8 @@ export function hitRate(record, nodes, t) {
 }
 
 /** plain writes the first fields that have no picture. A field that is true stands alone, and one that is false is left out. */
-const plain = fields => Object.entries(fields).filter(([name, value]) => !['role', LEADS, fields[LEADS], ...EPOCHS].includes(name) && value !== 'false' && value !== '')
+const plain = fields => Object.entries(fields)
+  .filter(([name, value]) => !['role', LEADS, fields[LEADS], ...EPOCHS].includes(name) && value !== 'false' && value !== '')
   .slice(0, 2).map(([name, value]) => value === 'true' ? name : `${name} ${value}`).join(', ');
 
 /** recent returns a state with the hits and misses since an earlier one. */
@@ -77,7 +78,8 @@ export function recent(state, before) {
 /** look returns how a server looks beside all others. */
 export function look(state, all) {
   const { condition, fields: f } = state, g = gauge(f), role = f.role ?? '';
-  const kind = condition === DOWN ? 'down' : condition === LIMPING ? 'paused' : LEADS in f ? (epoch(f) < reached(all, epoch) ? 'deposed' : 'leader') : role.includes('candidate') ? 'candidate' : '';
+  const kind = condition === DOWN ? 'down' : condition === LIMPING ? 'paused'
+    : LEADS in f ? (epoch(f) < reached(all, epoch) ? 'deposed' : 'leader') : role.includes('candidate') ? 'candidate' : '';
   const name = EPOCHS.find(name => name in f);
   return {
     kind,
