@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -213,6 +214,10 @@ func instead[T any](p *sim.Proc, s *server, key string, body any, taken substitu
 		if answer, err = ask[T](p, s, next, body); err == nil {
 			if _, writes := body.(Write); writes && again {
 				s.Breach(p, "%s counts %s as a substitute for one more replica of %s, although each server may count only once", s.name, next, key)
+			}
+			if _, reads := body.(Read); reads {
+				text := "gets no answer from a replica of " + key + ", and counts that of " + next + " instead"
+				s.Remark(scenarios.Subject{Name: key}, scenarios.Now(p, text))
 			}
 			return answer, nil
 		}

@@ -59,6 +59,24 @@ func TestCrashThatLosesAWrite(t *testing.T) {
 	}
 }
 
+// TestNothingMisleads has runs in which a true sentence about something else lies near at hand.
+func TestNothingMisleads(t *testing.T) {
+	for _, c := range []struct {
+		scenario, mutant string
+		seed             uint64
+		says, omits      string
+	}{
+		{"quorum/sloppy", "", 4995, "counts that of n3 instead", "before n3 has it"}, // n3 is no replica of the key
+		{"files/cut-off", "acks-alone", 9945, "n2 acknowledges a write after 1", "group 5"},
+		{"shard/grow-crashes", "trusts-double-writes", 8121, "the connection is refused", "in time"},
+	}[:effort.Of(1, 3)] {
+		told := story.Of(recorded(t, c.scenario, scenarios.Options{Seed: c.seed, Mutant: c.mutant})).String()
+		if !strings.Contains(told, c.says) || strings.Contains(told, c.omits) {
+			t.Errorf("%s: expected %q, and not %q:\n%s", c.scenario, c.says, c.omits, told)
+		}
+	}
+}
+
 // A failure that the next fault has caused is no aftermath of the one before.
 func TestNoAftermathOfTheNextFault(t *testing.T) {
 	told := story.Of(recorded(t, "app/rollout-undrained", scenarios.Options{Seed: 3061})).String()

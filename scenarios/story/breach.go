@@ -42,6 +42,9 @@ func (t *telling) breach(c *scenarios.Result) {
 		}
 		if w := t.missed(ops); w != nil {
 			roots[t.run.Context(w.CallEvent).Root] = 2
+			if _, reply := t.confirmed(w); reply != nil {
+				about = append(about, reply.Peer)
+			}
 		}
 	}
 	var top *scenarios.Breach

@@ -302,8 +302,13 @@ func (t *telling) early(w *checker.Operation, reply *sim.Event, x string) string
 		}
 		return false
 	})
+	getsKey := func(e *sim.Event) bool { // a server that never does is no replica of it
+		return e.Kind == sim.KindSend && e.Peer == x && record.Name(e.Body) == record.Name(sent.Body) && names(e.Body, w.Key)
+	}
 	switch {
 	case 2*len(have) > len(group) && (slices.Contains(have, x) || !group[x] || t.separated(x, reply.Number)):
+		return ""
+	case 2*len(have) > len(group) && t.find(t.end, 1, getsKey) == nil:
 		return ""
 	case 2*len(have) > len(group):
 		return " before " + x + " has it"
@@ -403,7 +408,7 @@ func (t *telling) separated(node string, event uint64) bool {
 
 // replicates reports whether one node sent another the value that an operation returned later.
 func (t *telling) replicates(from, to string, read *checker.Operation, until uint64) bool {
-	return t.find(until, 1, func(e *sim.Event) bool {
+	return !read.Output.IsNil() && t.find(until, 1, func(e *sim.Event) bool {
 		return arrives(e, to) && e.Peer == from && contains(e.Body, read.Key, read.Output)
 	}) != nil
 }
@@ -441,7 +446,11 @@ func (t *telling) pending(w *checker.Operation, x string, until uint64) bool {
 	})
 	if sent != nil {
 		fate := "but it does not arrive in time"
-		if m, _ := t.run.Message(sent.Number); m.Fate == sim.KindDrop && m.End <= until && !t.wasHeld(sent.Number, m.End) {
+		switch m, _ := t.run.Message(sent.Number); {
+		case m.End > until:
+		case m.Fate == sim.KindRefuse:
+			fate = "but the connection is refused"
+		case m.Fate == sim.KindDrop && !t.wasHeld(sent.Number, m.End):
 			fate = "but the message is lost"
 		}
 		t.say(88, sent.Number, nil, "%s sends %s to %s, %s.", sent.Node, change(w.Key, news), x, fate)

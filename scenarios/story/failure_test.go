@@ -269,6 +269,11 @@ var failureClaims = []claim{
 		})
 		return e.Kind == sim.KindDeliver && e.Node == part[1] && e.Peer == part[4] && same(&e) && missed
 	}},
+	{`^(\S+) sends (\S+)=(\S+) to (\S+), but the connection is refused\.$`,
+		func(r *record.Run, _ *scenarios.Report, s scenarios.Sentence, part []string) bool {
+			m, _ := r.Message(s.Event)
+			return m.Fate == sim.KindRefuse && r.Nodes()[m.To].Name == part[4]
+		}},
 	{`^(\S+) sends (\S+)=(\S+) to (\S+), (but it does not arrive in time|but the message is lost)\.$`,
 		func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
 			m, _ := r.Message(s.Event)
