@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 // cpu returns the seconds of CPU time that all processes of the browser have used.
@@ -50,7 +51,8 @@ func BenchmarkKey(b *testing.B) {
 	})
 }
 
-// BenchmarkEdit measures an edit of app/retry-storm, from the last key to the whole result.
+// BenchmarkEdit measures an edit of app/retry-storm, from the last key to the whole result. It also reports when a third
+// of the run is simulated: the charts then show the fault, and whether the service has recovered.
 func BenchmarkEdit(b *testing.B) {
 	page := visit(b, "#/bench?run=app/retry-storm&format=1")
 	page.see(editor, "budget: none")
@@ -58,15 +60,21 @@ func BenchmarkEdit(b *testing.B) {
 	for _, budget := range []struct{ name, value string }{{"cure", "1%d%%"}, {"storm", "900%d%%"}} {
 		b.Run(budget.name, func(b *testing.B) {
 			page.t = b
+			var untilCharts time.Duration
 			edit := func(i int) {
+				began := time.Now()
 				next := fmt.Sprintf(budget.value, i%10)
 				page.eval(`document.title = ''`)
 				page.replace(editor, "budget: "+now, "budget: "+next)
+				page.wait(`document.title || !document.querySelector('#progress').hidden && document.querySelector('progress').value > 1 / 3`)
+				untilCharts += time.Since(began)
 				page.wait(`document.title && ` + ready)
 				now = next
 			}
 			edit(9) // the browser compiles the simulator
+			untilCharts = 0
 			measure(b, page, edit)
+			b.ReportMetric(float64(untilCharts.Milliseconds())/float64(b.N), "ms-to-charts/op")
 		})
 	}
 	page.t = b
