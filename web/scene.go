@@ -2,12 +2,12 @@ package web
 
 import (
 	"cmp"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/scene"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -165,10 +165,7 @@ func (r *recorder) messages(w window) {
 // label writes the name of a message as words: "append reply" for MsgAppResp. Numbers and other plain values
 // have no name.
 func label(body any) string {
-	name := record.Name(body)
-	if typ := reflect.TypeOf(body); typ == nil || typ.String() == name {
-		return ""
-	}
+	name := scene.MessageName(body)
 	long := map[string]string{"resp": "reply", "app": "append", "snap": "snapshot"}
 	words := strings.Fields(capital.ReplaceAllString(strings.TrimPrefix(name, "Msg"), "$1 $2"))
 	for i, w := range words {

@@ -312,7 +312,9 @@ func (p *picture) messages() {
 		x, y := int(x0+way*(x1-x0)+0.5), int(y0+way*(y1-y0)+0.5)
 		if !slices.ContainsFunc(p.boxes, func(r place) bool { return r.has(x, y) }) && y < p.c.Height()-1 {
 			p.c.Set(x, y, sign, ink)
-			labels = append(labels, label{x + 1, y, " " + record.Name(m.Body)})
+			if name := scene.MessageName(m.Body); name != "" {
+				labels = append(labels, label{x + 1, y, " " + name})
+			}
 		}
 	}
 	for _, l := range labels[:min(len(labels), most)] {
