@@ -40,7 +40,7 @@ func TestChangesLeaveOutDisplacedMoves(t *testing.T) {
 	after.Seed = 2
 	c = answer[carried](t, s, query{Carry: &carry{before, after}})
 	rest, err := scene.Parse(s.systems, "rest.yaml", []byte(c.Text))
-	if err != nil || len(rest.Faults) != 1 || !strings.Contains(c.Text, "#   "+inText) || !strings.HasPrefix(c.Note, "2 moves left out") {
+	if err != nil || len(rest.Faults) != 1 || !strings.Contains(c.Text, "# - "+inText) || !strings.HasPrefix(c.Note, "2 moves left out") {
 		t.Errorf("another seed gives %+v: %v", c, err)
 	}
 }

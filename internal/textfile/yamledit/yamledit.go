@@ -71,8 +71,8 @@ func Append(text, field, item string) (string, error) {
 	return d.checked(text[:end] + separator + inline(added) + text[end:])
 }
 
-// CommentOut removes items from the list in a field of the file, and keeps them as comments above the field. An item is a text,
-// or a mapping of one text to another, such as "at 5s: crash n1".
+// CommentOut turns items of the list in a field of the file into comments, and puts a title above the field. An item is a text,
+// or a mapping of one text to another, such as "at 5s: crash n1". All comments of the file stay.
 func CommentOut(text, field, title string, unwanted func(item string) bool) (string, error) {
 	d, err := parse(text)
 	if err != nil {
@@ -82,28 +82,50 @@ func CommentOut(text, field, title string, unwanted func(item string) bool) (str
 	if err != nil || len(rest) > 0 || list.Kind != yaml.SequenceNode {
 		return "", fmt.Errorf("%s is not a list", field)
 	}
-	comment, lines := "# "+title, slices.Clone(d.lines)
-	list.Content = slices.DeleteFunc(list.Content, func(n *yaml.Node) bool {
-		item := n.Value
-		if n.Kind == yaml.MappingNode && len(n.Content) == 2 {
-			item = n.Content[0].Value + ": " + n.Content[1].Value
-		}
-		if !unwanted(item) {
-			return false
-		}
-		comment += "\n#   " + strings.Join(strings.Fields(item), " ")
-		lines[min(n.Line, len(lines))-1] = ""
-		return true
-	})
 	key := d.root.Content[slices.Index(d.root.Content, list)-1]
-	key.HeadComment = strings.TrimSpace(key.HeadComment + "\n" + comment)
-	first := min(key.Line, len(lines)) - 1
-	if list.Style&yaml.FlowStyle != 0 || len(list.Content) == 0 {
-		before := strings.Join(d.lines[:first], "")
-		items := inline(&yaml.Node{Kind: yaml.SequenceNode, Content: list.Content})
-		return d.checked(before + comment + "\n" + field + ": " + items + text[max(d.end(list), len(before)):])
+	first, end := min(key.Line, len(d.lines))-1, strings.Count(text[:d.end(list)], "\n")+1 // lines, counted from 0
+	lines, all := slices.Clone(d.lines), list.Content
+	list.Content = nil
+	for i, n := range all {
+		if !unwanted(itemText(n)) {
+			list.Content = append(list.Content, n)
+			continue
+		}
+		next := end
+		if i+1 < len(all) {
+			next = all[i+1].Line - 1
+		}
+		commentLines(lines[min(n.Line-1, next):next])
 	}
-	return d.checked(strings.Join(slices.Insert(lines, first, comment+"\n"), ""))
+	switch {
+	case list.Style&yaml.FlowStyle != 0: // items share lines, so all of these become comments
+		lines = slices.Clone(d.lines)
+		commentLines(lines[first:end])
+		lines[first] = field + ": " + inline(&yaml.Node{Kind: yaml.SequenceNode, Content: list.Content}) + "\n" + lines[first]
+	case len(list.Content) == 0:
+		lines[first] = strings.Replace(lines[first], ":", ": []", 1)
+	}
+	edited := strings.Join(slices.Insert(lines, first, "# "+title+"\n"), "")
+	if !d.means(edited) {
+		return "", fmt.Errorf("line %d: the items of %s cannot be turned into comments", key.Line, field)
+	}
+	return edited, nil
+}
+
+func itemText(n *yaml.Node) string {
+	if n.Kind == yaml.MappingNode && len(n.Content) == 2 {
+		return n.Content[0].Value + ": " + n.Content[1].Value
+	}
+	return n.Value
+}
+
+// commentLines turns lines into comments, at their indentation.
+func commentLines(lines []string) {
+	for i, line := range lines {
+		if content := strings.TrimLeft(line, " "); strings.TrimSpace(content) != "" && content[0] != '#' {
+			lines[i] = line[:len(line)-len(content)] + "# " + content
+		}
+	}
 }
 
 // Has reports whether a file has a value at a path.
@@ -239,11 +261,16 @@ func (d *document) end(value *yaml.Node) int {
 
 // checked returns an edited text if it means the same as the edited tree.
 func (d *document) checked(text string) (string, error) {
-	var got, want any
-	if yaml.Unmarshal([]byte(text), &got) == nil && d.root.Decode(&want) == nil && reflect.DeepEqual(got, want) {
+	if d.means(text) {
 		return text, nil
 	}
 	return d.anew()
+}
+
+// means reports whether a text has the same values as the tree.
+func (d *document) means(text string) bool {
+	var got, want any
+	return yaml.Unmarshal([]byte(text), &got) == nil && d.root.Decode(&want) == nil && reflect.DeepEqual(got, want)
 }
 
 func (d *document) anew() (string, error) {
