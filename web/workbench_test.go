@@ -216,7 +216,7 @@ func TestMovesAfterAChange(t *testing.T) {
 	}
 	b.replace(editor, "clients: 5", "clients: 6")
 	b.see(".status", "1 move left out")
-	b.see(editor, "#   "+move)
+	b.see(editor, "# 1 move left out")
 	const beforeCursor = `{ const area = document.querySelector('textarea'); area.value.slice(0, area.selectionStart) }`
 	if got := b.eval(beforeCursor); !strings.HasSuffix(got, "clients: 6") || strings.Contains(b.text("#whole"), "message 5747") {
 		t.Errorf("the cursor stands after %q, and the report is:\n%s", got, b.text("#whole"))
@@ -224,6 +224,8 @@ func TestMovesAfterAChange(t *testing.T) {
 	b.click(".status button", "Undo")
 	b.see(editor, "clients: 5")
 	b.see("#whole", moved)
+	b.replace(editor, "scenario: calm", "scenario: calm\nseed: 2")
+	b.see(".status", "1 move left out")
 
 	b.follow("#/story?run=queue/peak&format=1&at=5", "queue/peak")
 	b.click("#pictures button", "Machines")

@@ -45,6 +45,7 @@ const player = new Player({
 });
 const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
 const story = new Story({
+  carried,
   catalog,
   alone,
   change: next => alter(next, tray.isOpen ? { at: player.now, play: false } : {}),
@@ -54,7 +55,7 @@ const lesson = new Lesson({ catalog, player, change: next => { [ask, loaded] = [
 const course = new Course($('course'));
 const gallery = new Gallery($('gallery'), { catalog, opening, thumbnail });
 const bench = new Bench($('bench'), (next, { typed, at }) => {
-  if (view === 'bench' || view === 'story' && typed && loaded?.run === next.run) open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
+  if (view === 'bench' || view === 'story' && typed && ask.run === next.run) open(next, { at: at ?? (loaded?.run === next.run ? player.now : null), play: false, changed: true, replace: typed });
 });
 const tray = new Tray($('tray'), {
   query: request => player.query(request),
@@ -80,12 +81,17 @@ function change(more, at) {
   else alter(changed(more), { at, play: Boolean(more.faults) && !tray.isOpen });
 }
 
+/** carried returns a changed run without the moves that could now hit other messages, and a sentence if there are any. */
+async function carried(before, next) {
+  const { faults, text, note: leftOut } = await bench.carry(before, next);
+  return { kept: leftOut ? { ...next, faults, ...text && { text, packed: await pack(text) } } : next, leftOut };
+}
+
 /** alter opens a changed run, without the moves that could now hit other messages. */
 async function alter(next, how) {
   const before = ask;
   try {
-    const { faults, text, note: leftOut } = await bench.carry(before, next);
-    const kept = leftOut ? { ...next, faults, ...text && { text, packed: await pack(text) } } : next;
+    const { kept, leftOut } = await carried(before, next);
     if (ask !== before) return;
     const running = open(kept, { ...how, changed: true });
     if (leftOut) note(`${leftOut} `, h('button', { onclick: () => open(before, { ...how, changed: true }) }, 'Undo'));

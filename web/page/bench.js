@@ -175,7 +175,8 @@ export class Bench {
     /** @type {[Checked, string]} */
     const [checked, packed] = await Promise.all([this.#query({ open: { run: this.#ask.run, seed: '1', text: text || '\n' } }), pack(text)]);
     const { opened } = checked;
-    const carried = before && opened ? await this.carry({ ...this.#ask, text: before.text }, { ...this.#ask, text }) : {};
+    const next = opened && this.#askFor(opened, text, packed);
+    const carried = before && next ? await this.carry({ ...this.#ask, text: before.text }, next) : {};
     if (turn !== this.#turn) return;
     if (before && carried.text) {
       this.#editor.amend(carried.text);
@@ -184,18 +185,29 @@ export class Bench {
       return;
     }
     this.#accept(checked);
-    if (!opened) return;
-    const { seed, mutant = '' } = this.#ask;
-    this.#ask = {
+    if (!opened || !next) return;
+    this.#ask = next;
+    this.#title.textContent = visible(opened.name);
+    this.#keep();
+    this.#run(this.#ask, { typed, at });
+  }
+
+  /**
+   * askFor returns the run of a new text. The seed and the injected bug stay, unless the text has changed them.
+   * @param {Opened} opened
+   * @param {string} text
+   * @param {string} packed
+   * @returns {Ask}
+   */
+  #askFor(opened, text, packed) {
+    const { seed, mutant = '' } = this.#ask, before = this.#opened;
+    return {
       run: opened.name,
       seed: opened.seed && opened.seed !== before?.seed ? opened.seed : seed,
       mutant: opened.mutant === before?.mutant && ['none', ...opened.mutants].includes(mutant) ? mutant : undefined,
       text,
       packed,
     };
-    this.#title.textContent = visible(opened.name);
-    this.#keep();
-    this.#run(this.#ask, { typed, at });
   }
 
   /** @param {Checked} checked */
