@@ -8,7 +8,7 @@ import (
 // The end of the fault terminate kills a program that is still shutting down. So a shorter fault or run can turn SIGTERM into
 // kill -9, after which a correct program may lose data too.
 
-// watchShutdowns returns a variable that the run sets if it kills a program between SIGTERM and its exit.
+// watchShutdowns returns a variable that the run sets if it ends a program between SIGTERM and its exit.
 func watchShutdowns(w *sim.World, schedule faults.Schedule) (isCutShort *bool) {
 	isCutShort = new(bool)
 	terminates := false
@@ -27,7 +27,7 @@ func watchShutdowns(w *sim.World, schedule faults.Schedule) (isCutShort *bool) {
 		case sim.KindSignal:
 			stopping[e.Node] = true
 		case sim.KindCrash:
-			*isCutShort = *isCutShort || stopping[e.Node] && e.Text == "killed"
+			*isCutShort = *isCutShort || stopping[e.Node] && e.Text != "exited"
 			delete(stopping, e.Node)
 		}
 	}))
