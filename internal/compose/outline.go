@@ -132,7 +132,8 @@ func (o *Outline) withUnset(err error) error {
 		names += fmt.Sprintf(" and %d more", len(o.Unset)-most)
 	}
 	first, _, _ := strings.Cut(err.Error(), "\n") // the library repeats it for each service
-	return fmt.Errorf("%s\nhint: these variables have no value: %s; add the project's file .env", strings.TrimRight(first, ": "), names)
+	const hint = "hint: the cause can be that these variables have no value: %s; add the project's file .env"
+	return fmt.Errorf("%s\n"+hint, strings.TrimRight(first, ": "), names)
 }
 
 // substitute takes a required variable without a value for empty, because a model needs no passwords.

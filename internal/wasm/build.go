@@ -271,7 +271,7 @@ func trim(cache string, size int64) {
 		os.FileInfo
 	}
 	var files []file
-	for _, pattern := range []string{"*.wasm", "machine/*/*"} {
+	for _, pattern := range []string{"*.wasm", "machine/*/*", "new*/*/*/*"} { // the last are left by interrupted translations
 		names, _ := filepath.Glob(filepath.Join(cache, pattern))
 		for _, name := range names {
 			if info, err := os.Stat(name); err == nil {

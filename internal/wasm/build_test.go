@@ -11,7 +11,7 @@ import (
 func TestTrim(t *testing.T) {
 	dir := t.TempDir()
 	day := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	files := []string{"machine/v1/new", "second.wasm", "machine/v1/third", "old.wasm"}
+	files := []string{"machine/v1/new", "second.wasm", "machine/v1/third", "old.wasm", "new1/whole/v1/left"}
 	for i, name := range files {
 		path := filepath.Join(dir, name)
 		if err := write(path, make([]byte, 100)); err != nil {
