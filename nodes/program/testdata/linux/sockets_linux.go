@@ -93,8 +93,11 @@ func addresses() {
 	show("a port in use", failure(net.Listen("tcp", l.Addr().String())))
 	_, port, _ := net.SplitHostPort(l.Addr().String())
 	show("the same port on another address", failure(net.Listen("tcp", "127.0.0.2:"+port)))
-	time.AfterFunc(time.Millisecond, func() { check(l.Close()) })
-	show("a closed listener", failure(l.Accept()), failure(net.Dial("tcp", l.Addr().String())))
+	closed := make(chan error)
+	time.AfterFunc(time.Millisecond, func() { closed <- l.Close() })
+	accepted := failure(l.Accept())
+	check(<-closed) // Accept can return while the socket is still open
+	show("a closed listener", accepted, failure(net.Dial("tcp", l.Addr().String())))
 	unixListener := must(net.Listen("unix", "kept")).(*net.UnixListener)
 	unixListener.SetUnlinkOnClose(false)
 	show("the file of a socket", must(os.Stat("kept")).Mode().Type(), unixListener.Close())
