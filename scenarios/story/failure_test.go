@@ -29,6 +29,9 @@ var failureClaims = []claim{
 		return inTimeline(report, s) && slices.Equal(having(r, "role", part[2], s.Event-1), []string{part[1]})
 	}},
 	{`^(\S+) (.*), and (\S+) confirms it(?: before (\S+) has it| (before any other server has it)| when only (.*) have it| (before it is on disk))?\.$`, func(r *record.Run, report *scenarios.Report, s scenarios.Sentence, part []string) bool {
+		if m, isSend := r.Message(s.Event); isSend { // the server crashes while its confirmation is in flight
+			s.Event = m.End
+		}
 		e, _ := r.Event(s.Event)
 		op := during(report, s.Event, func(op *checker.Operation) bool {
 			return op.Outcome == checker.OutcomeOK && names(part[2], op)
