@@ -273,7 +273,7 @@ func (t *telling) exchange(op *checker.Operation) (request, reply *sim.Event) {
 // early returns an addition to the confirmation of a write. If the server x confirmed it and crashed later: that
 // it was not on disk yet. If the server that confirms it sends its writes to others: which servers had it by then, if they are no majority, or else that the node x did not have it.
 func (t *telling) early(w *checker.Operation, reply *sim.Event, x string) string {
-	crash := t.find(reply.Message, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == x })
+	crash := t.findCrash(x, reply.Message, t.end)
 	if x == reply.Peer && crash != nil && t.find(reply.Message, reply.Call, func(e *sim.Event) bool { return synced(e, x) }) == nil {
 		return " before it is on disk"
 	}
@@ -468,7 +468,7 @@ func (t *telling) pending(w *checker.Operation, x string, until uint64) bool {
 
 // crashed tells that a node crashed between two events, and what became of its disk.
 func (t *telling) crashed(node string, from, to uint64, weight int) (crash *sim.Event) {
-	crash = t.find(to, from, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == node })
+	crash = t.findCrash(node, to, from)
 	if crash == nil {
 		return nil
 	}

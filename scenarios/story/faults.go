@@ -180,8 +180,10 @@ func (d *draft) effect(f *fault) string {
 	if strings.HasPrefix(text, "all ") {
 		text = "A" + text[1:]
 	}
-	if f.Name == "disk bit-rot" && d.earlier(f) > 0 { // the damage stays, so an earlier one can be the cause
-		text += ", after " + record.Count(d.earlier(f), "such fault") + " there"
+	if f.Name == "disk bit-rot" { // the damage stays, so an earlier one can be the cause
+		if n := d.earlier(f); n > 0 {
+			text += ", after " + record.Count(n, "such fault") + " there"
+		}
 	}
 	return text + "."
 }

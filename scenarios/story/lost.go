@@ -90,7 +90,7 @@ func (t *telling) nextCrash(x string, after uint64) *sim.Event {
 	if after >= t.end {
 		return nil
 	}
-	return t.find(after, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == x })
+	return t.findCrash(x, after, t.end)
 }
 
 // gone tells of a write that is lost at the end, although nobody knows which server should have it.

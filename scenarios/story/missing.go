@@ -158,7 +158,7 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 		more = t.early(op, reply, reply.Peer)
 	}
 	at := reply.Number
-	if t.find(reply.Message, at, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == reply.Peer }) != nil {
+	if t.findCrash(reply.Peer, reply.Message, at) != nil {
 		at = reply.Message // the confirmation was in flight, and must not seem to follow the crash
 	}
 	t.say(weight, at, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)

@@ -295,15 +295,15 @@ func (o *outage) aftermath(first, last *fault) {
 	if !slices.ContainsFunc(o.ops, late) {
 		return
 	}
-	still := "operations are still slow"
-	if slices.ContainsFunc(o.ops, func(op checker.Operation) bool { return late(op) && op.Outcome != checker.OutcomeOK }) {
-		still = "operations still fail"
-	}
+	failsLate := func(op checker.Operation) bool { return late(op) && op.Outcome != checker.OutcomeOK }
 	failedBefore := func(op checker.Operation) bool {
 		return op.Outcome != checker.OutcomeOK && time.Duration(op.Call) <= ended
 	}
-	if still != "operations still fail" || slices.ContainsFunc(all, failedBefore) { // else the failures begin only later
-		o.say(94, last.end, nil, "The fault ends, but %s.", still)
+	switch {
+	case !slices.ContainsFunc(o.ops, failsLate):
+		o.say(94, last.end, nil, "The fault ends, but operations are still slow.")
+	case slices.ContainsFunc(all, failedBefore): // else the failures begin only later
+		o.say(94, last.end, nil, "The fault ends, but operations still fail.")
 	}
 	rate := func(from, to time.Duration) float64 {
 		n := 0

@@ -34,6 +34,11 @@ func (t *telling) find(from, to uint64, match func(e *sim.Event) bool) *sim.Even
 	return nil
 }
 
+// findCrash is [telling.find] for a crash of a node.
+func (t *telling) findCrash(node string, from, to uint64) *sim.Event {
+	return t.find(from, to, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == node })
+}
+
 func arrives(e *sim.Event, node string) bool { return e.Kind == sim.KindDeliver && e.Node == node }
 
 // synced reports whether an event ends a sync of file contents on a node.

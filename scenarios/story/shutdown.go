@@ -16,7 +16,7 @@ func (t *telling) sigterm(end *sim.Event) *sim.Event {
 // shutsDown reports whether the next end of a program is an exit for which it took its time after SIGTERM. Such a program
 // could save all that it had.
 func (t *telling) shutsDown(node string, from uint64) bool {
-	end := t.find(from, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Node == node })
+	end := t.findCrash(node, from, t.end)
 	if end == nil || end.Text != "exited" {
 		return false
 	}
