@@ -46,8 +46,8 @@ func (x *Index) Event(e *sim.Event) {
 	}
 }
 
-// Join returns the spans of one operation with those that programs have exported for it so far. It skips exports that are not OTLP.
-// A nil index adds nothing.
+// Join takes the tracer's spans of one operation, and adds the spans that programs have exported for that operation so far.
+// It skips exports that are not valid OTLP. A nil index adds nothing.
 func (x *Index) Join(traced []*record.Span) []*record.Span {
 	if x == nil {
 		return traced

@@ -244,7 +244,7 @@ func (c *caller) wantsRetry(p *sim.Proc, how terms, try int, err error) bool {
 	case how.RetryFor > 0 && p.Elapsed()-how.began >= how.RetryFor:
 		return false
 	}
-	return how.RetryOn.isAny() || how.RetryOn.has(kindOf(err))
+	return how.RetryOn.isAny() || how.RetryOn.has(kindOf(err)) // the first test saves the costly kindOf
 }
 
 // pause waits after a failed try. It returns false if no time is left for another.

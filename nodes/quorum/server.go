@@ -216,7 +216,7 @@ func instead[T any](p *sim.Proc, s *server, key string, body any, taken substitu
 				s.Breach(p, "%s counts %s as a substitute for one more replica of %s, although each server may count only once", s.name, next, key)
 			}
 			if _, reads := body.(Read); reads {
-				text := "gets no answer from a replica of " + key + ", and counts that of " + next + " instead"
+				text := "cannot reach a replica of " + key + ", so it counts the answer of the substitute " + next
 				s.Remark(scenarios.Subject{Name: key}, scenarios.Now(p, text))
 			}
 			return answer, nil

@@ -66,7 +66,7 @@ func TestNothingMisleads(t *testing.T) {
 		seed             uint64
 		says, omits      string
 	}{
-		{"quorum/sloppy", "", 4995, "counts that of n3 instead", "before n3 has it"}, // n3 is no replica of the key
+		{"quorum/sloppy", "", 4995, "counts the answer of the substitute n3", "before n3 has it"}, // n3 is no replica of the key
 		{"files/cut-off", "acks-alone", 9945, "n2 acknowledges a write after 1", "group 5"},
 		{"shard/grow-crashes", "trusts-double-writes", 8121, "the connection is refused", "in time"},
 	}[:effort.Of(1, 3)] {
