@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // Store keeps numbers in a map, with a cache in front of it.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 	"pgregory.net/rapid"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // Format is a file format for histories.

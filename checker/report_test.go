@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // TestCases checks the reports for histories from users. The model is chosen by the operations.

@@ -6,7 +6,7 @@ import (
 	"math"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // Read adds the operations of a history in JSON lines. The lines must be ordered by call, as

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
-	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/base/escape"
 )
 
 // Kind is the type of a [Value].

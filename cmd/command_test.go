@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/golden"
-	_ "github.com/orrery-sim/orrery/internal/steady" // for its rare garbage collections
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady" // for its rare garbage collections
 	"github.com/orrery-sim/orrery/nodes"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/chart"
+	"github.com/orrery-sim/orrery/cmd/internal/chart"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
-	engine "github.com/orrery-sim/orrery/internal/sweep"
+	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

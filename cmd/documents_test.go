@@ -16,7 +16,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 	"github.com/orrery-sim/orrery/nodes"
 )
 

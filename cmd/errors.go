@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/orrery-sim/orrery/internal/examples"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/cmd/internal/examples"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 )
 
 // noSubcommand explains an argument where a command was expected.

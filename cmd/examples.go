@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/examples"
+	"github.com/orrery-sim/orrery/cmd/internal/examples"
 )
 
 func (p program) examplesCommand() *cobra.Command {

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/orrery-sim/orrery/internal/former"
+	"github.com/orrery-sim/orrery/internal/result/former"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/class"
+	"github.com/orrery-sim/orrery/cmd/internal/class"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

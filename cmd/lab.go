@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/escape"
-	"github.com/orrery-sim/orrery/internal/lab"
-	"github.com/orrery-sim/orrery/internal/local"
+	"github.com/orrery-sim/orrery/cmd/internal/lab"
+	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/local"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/serve"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/serve"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/nodes/echo"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/base/crash"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -17,8 +17,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/orrery-sim/orrery/internal/escape"
-	"github.com/orrery-sim/orrery/internal/vet"
+	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/vet"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	engine "github.com/orrery-sim/orrery/internal/sweep"
+	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

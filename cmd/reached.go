@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/assertion"
+	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )

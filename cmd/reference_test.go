@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/cmd/internal/reference"
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/golden"
-	"github.com/orrery-sim/orrery/internal/reference"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -17,9 +17,9 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/class"
-	"github.com/orrery-sim/orrery/internal/museum"
-	"github.com/orrery-sim/orrery/internal/risks"
+	"github.com/orrery-sim/orrery/cmd/internal/class"
+	"github.com/orrery-sim/orrery/cmd/internal/museum"
+	"github.com/orrery-sim/orrery/cmd/internal/risks"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/compare"
 	"github.com/orrery-sim/orrery/telemetry/alerts"

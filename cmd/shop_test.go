@@ -3,10 +3,11 @@ package cmd
 import (
 	"regexp"
 	"runtime"
+	"strings"
+	"sync"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	servers "github.com/orrery-sim/orrery/internal/installed"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 )
 
 var (
@@ -23,11 +24,20 @@ func canShowShop(t *testing.T) bool {
 	if builds == nil {
 		t.Fatal("the chapter on services does not name the builds from which its outputs come")
 	}
-	for i, spec := range []servers.Spec{{Kind: servers.Postgres, Version: "15", User: "a", Database: "a"}, {Kind: servers.Redis}} {
-		if server, err := servers.Prepare(spec); err != nil || server.String() != builds[2+i] {
-			t.Logf("the outputs of the shop need %s, and this is %v: %v", builds[2+i], server, err)
+	if "go"+builds[1] != runtime.Version() {
+		return false
+	}
+	for _, server := range builds[2:] {
+		if !strings.Contains(shopReport(), "is the installed "+server+"\n") {
+			t.Logf("the outputs of the shop need %s, and a run prints:\n%s", server, shopReport())
 			return false
 		}
 	}
-	return "go"+builds[1] == runtime.Version()
+	return true
 }
+
+// shopReport is the output of one run of the shop. Its notes name the installed servers.
+var shopReport = sync.OnceValue(func() string {
+	_, out, errs := orrery("run", "docs/services/compose.yaml", "--real", "--no-faults")
+	return out + errs
+})

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // TestShrink checks the output and the file of shrink, and runs the printed command.

@@ -16,8 +16,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/escape"
-	engine "github.com/orrery-sim/orrery/internal/sweep"
+	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
+	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // TestTraces writes failed operations in each format.

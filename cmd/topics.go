@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/cmd/internal/reference"
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/reference"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )

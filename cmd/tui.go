@@ -12,8 +12,8 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/spf13/cobra"
 
-	"github.com/orrery-sim/orrery/internal/course"
-	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/draw"

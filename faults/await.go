@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // samples are actions with a clear effect that does not depend on the seed, at least one for

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 )
 
 // Check reports what is wrong with the fault in a cluster, as far as that is known before the

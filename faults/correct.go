@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 )
 
 // This file finds what the author of a wrong line probably meant. Corrections are only shown

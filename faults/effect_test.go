@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 	"github.com/orrery-sim/orrery/sim"
 	"pgregory.net/rapid"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	"pgregory.net/rapid"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -3,7 +3,7 @@ package nodes
 import (
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

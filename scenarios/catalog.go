@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // Catalog is a list of systems.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 )
 
 // Statements counts the statements of the programs in a sweep with the knob cover.

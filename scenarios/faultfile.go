@@ -13,7 +13,7 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/faults/chaosmesh"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // FaultFile is the content of a file with faults.

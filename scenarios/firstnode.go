@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/firstnode"
+	"github.com/orrery-sim/orrery/internal/base/firstnode"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )
 

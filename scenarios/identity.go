@@ -7,11 +7,11 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/format"
+	"github.com/orrery-sim/orrery/internal/base/format"
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// runIdentity is the part of a saved run's identity that its scenario does not say. See package internal/identity.
+// runIdentity is the part of a saved run's identity that its scenario does not say. See package internal/result/identity.
 type runIdentity struct {
 	hash    string // of the report; "" if a process hung, or the file has none
 	outcome sim.Status

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 )
 
 // Knob is a setting of a system. Its type follows from its default: a duration, a whole

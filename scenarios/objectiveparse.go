@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 )
 
 // ObjectiveError is an error in the text of an objective, with its place.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 	"pgregory.net/rapid"
 
 	"github.com/orrery-sim/orrery/checker"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/assertion"
+	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/assertion"
-	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/base/assertion"
+	"github.com/orrery-sim/orrery/internal/base/crash"
 	"github.com/orrery-sim/orrery/sim"
 )
 

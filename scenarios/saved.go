@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"maps"
 
-	"github.com/orrery-sim/orrery/internal/firstnode"
-	"github.com/orrery-sim/orrery/internal/stalls"
+	"github.com/orrery-sim/orrery/internal/base/firstnode"
+	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/orrery-sim/orrery/internal/crash"
-	"github.com/orrery-sim/orrery/internal/local"
+	"github.com/orrery-sim/orrery/internal/base/crash"
+	"github.com/orrery-sim/orrery/internal/base/local"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	files "github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	files "github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // goldenHeader is the first part of testdata/golden_hashes.txt.

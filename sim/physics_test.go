@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	files "github.com/orrery-sim/orrery/internal/golden"
+	files "github.com/orrery-sim/orrery/internal/dev/golden"
 )
 
 // physics holds figures measured on Linux 6 with real TCP (1 ms one-way delay) and a real ext4.

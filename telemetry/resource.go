@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/course"
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/view/course"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/internal/chapter"
 	"github.com/orrery-sim/orrery/tui/play"

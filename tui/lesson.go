@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/course"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/play"
 	"github.com/orrery-sim/orrery/tui/screen"

@@ -12,7 +12,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/orrery-sim/orrery/internal/course"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/play"

@@ -13,9 +13,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"pgregory.net/rapid"
 
-	"github.com/orrery-sim/orrery/internal/golden"
-	_ "github.com/orrery-sim/orrery/internal/steady"
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui"

@@ -9,7 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/play"

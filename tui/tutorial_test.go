@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	_ "github.com/orrery-sim/orrery/internal/golden" // has the flag
+	_ "github.com/orrery-sim/orrery/internal/dev/golden" // has the flag
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/draw"

@@ -12,8 +12,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/scene"
-	"github.com/orrery-sim/orrery/internal/textfile/yamledit"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamledit"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -3,7 +3,7 @@ package web
 import (
 	"context"
 
-	"github.com/orrery-sim/orrery/internal/course"
+	"github.com/orrery-sim/orrery/internal/view/course"
 )
 
 // courseQuery asks for the view of a state of the course.

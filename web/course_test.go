@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 )
 
 // TestCourse takes two chapters as a new user would. No view has overlaps or findings of axe-core.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/course"
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/view/course"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

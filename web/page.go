@@ -11,7 +11,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )

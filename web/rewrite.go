@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamledit"
 	"github.com/orrery-sim/orrery/internal/importer"
-	"github.com/orrery-sim/orrery/internal/scene"
-	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/textfile/yamledit"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"runtime"
 
-	"github.com/orrery-sim/orrery/internal/course"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

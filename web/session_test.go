@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/scene"
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/nodes/app"
 	"github.com/orrery-sim/orrery/scenarios"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/shape"
+	"github.com/orrery-sim/orrery/internal/view/shape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 	"github.com/orrery-sim/orrery/sim"

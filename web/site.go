@@ -19,8 +19,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/course"
-	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )

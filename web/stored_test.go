@@ -9,7 +9,7 @@ import (
 // followStoredLink opens a link that release 35ea562 wrote. The page would have a note if it left out a part of the
 // link, or if the run had another hash.
 func followStoredLink(t *testing.T, b *browser, site string) {
-	link, err := os.ReadFile("../internal/release/testdata/stored/35ea562/link.txt")
+	link, err := os.ReadFile("../internal/dev/release/testdata/stored/35ea562/link.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

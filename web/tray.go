@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 )
 
 // trayQuery asks for the messages that are pending at a time. Moves lie closer together than the microseconds of a record.

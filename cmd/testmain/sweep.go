@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/base/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 	"github.com/orrery-sim/orrery/scenarios/story"

@@ -14,8 +14,8 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/faults/chaosmesh"
-	"github.com/orrery-sim/orrery/internal/golden"
-	_ "github.com/orrery-sim/orrery/internal/steady" // for its rare garbage collections
+	"github.com/orrery-sim/orrery/internal/dev/golden"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady" // for its rare garbage collections
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"

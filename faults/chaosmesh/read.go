@@ -12,8 +12,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // Begin is when documents are applied that have no annotation orrery/at.

@@ -11,8 +11,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/podspec"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 )
 
 // object is what all objects of Kubernetes have.

@@ -12,9 +12,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/compose"
-	"github.com/orrery-sim/orrery/internal/podspec"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/importer/compose"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 )
 
 // composeFile is a Compose file that waits until the others of its folder are known.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing/fstest"
 
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // disk is where the files of a draft come from. Readers open no file in another way, so that they work in a browser too.

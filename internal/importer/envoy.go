@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // The parts of an Envoy configuration that the model uses. Before version 3 of its API, some had other places.

@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // The parts of a cluster of Envoy that the model uses (cluster.proto).

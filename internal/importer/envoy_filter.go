@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // envoyFilter is a filter, whose configuration depends on its kind.

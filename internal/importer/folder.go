@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // standardInput is the path that stands for standard input.

@@ -21,10 +21,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/podspec"
-	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/traces"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/traces"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

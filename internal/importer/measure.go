@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/traces"
+	"github.com/orrery-sim/orrery/internal/importer/traces"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/traces"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/importer/traces"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/nodes/app/kube"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"

@@ -3,7 +3,7 @@ package app
 import (
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 )
 
 // readLabels reads the fields labels and namespace of a service. It returns false for others, and for requests with

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 	"github.com/orrery-sim/orrery/sim"
 )
 

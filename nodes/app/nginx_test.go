@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 )
 
 // experiment is a configuration of nginx, and what its servers do. Requests go one after the other, and no setting

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/nodes/app/kube"
 	"github.com/orrery-sim/orrery/nodes/app/policy"
 	"github.com/orrery-sim/orrery/nodes/kit"

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"

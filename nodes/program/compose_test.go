@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/cmd/testmain"
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/installed"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/nodes/program/internal/installed"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/deploy"
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/wasm"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
+	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -9,9 +9,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/deploy"
-	"github.com/orrery-sim/orrery/internal/inventory"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/wasm"
+	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// pipe exchanges lines of JSON with a client program. Package internal/serve/loop is the other end.
+// pipe exchanges lines of JSON with a client program. Package internal/base/serve/loop is the other end.
 type pipe struct {
 	process wasm.Process
 	ready   bool

@@ -4,8 +4,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/locate"
-	"github.com/orrery-sim/orrery/internal/wasm"
+	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/deploy"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/sim"
 )
 

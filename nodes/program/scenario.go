@@ -7,9 +7,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/deploy"
-	"github.com/orrery-sim/orrery/internal/firstnode"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/firstnode"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/scenarios"
 )

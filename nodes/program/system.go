@@ -12,10 +12,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/deploy"
-	"github.com/orrery-sim/orrery/internal/stalls"
-	"github.com/orrery-sim/orrery/internal/wasm"
+	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
+	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
+	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/scene"
-	"github.com/orrery-sim/orrery/internal/spans"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/internal/view/scene"
+	"github.com/orrery-sim/orrery/internal/view/spans"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"

@@ -11,7 +11,7 @@ import (
 
 	etcd "go.etcd.io/raft/v3"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/simtest"

@@ -27,10 +27,10 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/escape"
-	_ "github.com/orrery-sim/orrery/internal/steady" // for property tests in the same package
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady" // for property tests in the same package
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/budget"
+	"github.com/orrery-sim/orrery/internal/result/budget"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/former"
+	"github.com/orrery-sim/orrery/internal/result/former"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/orrery-sim/orrery/internal/crash"
+	"github.com/orrery-sim/orrery/internal/base/crash"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 	"pgregory.net/rapid"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	"github.com/orrery-sim/orrery/nodes/echo"
 	"github.com/orrery-sim/orrery/nodes/raft"
 	"github.com/orrery-sim/orrery/scenarios"

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/stalls"
+	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -30,8 +30,8 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/assertion"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/assertion"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

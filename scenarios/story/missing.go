@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/stalls"
+	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/statement"
+	"github.com/orrery-sim/orrery/internal/base/statement"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -3,7 +3,7 @@ package story
 import (
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/statement"
+	"github.com/orrery-sim/orrery/internal/base/statement"
 )
 
 // The second transaction reads after the UPDATE of the first, but before its COMMIT. So it still gets the old number.

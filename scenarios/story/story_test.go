@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	_ "github.com/orrery-sim/orrery/internal/steady" // for its rare garbage collections
+	_ "github.com/orrery-sim/orrery/internal/dev/steady" // for its rare garbage collections
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/nodes/program"
 	"github.com/orrery-sim/orrery/scenarios"

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/simtest"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/crashpoints/points"
+	"github.com/orrery-sim/orrery/internal/search/points"
 	"github.com/orrery-sim/orrery/sim"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry/alerts"
 	"github.com/orrery-sim/orrery/telemetry/metrics"

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/effort"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
 )
 
 // Times are counted in scrapes. The target is dead from the first of these to the second.

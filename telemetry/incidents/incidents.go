@@ -14,8 +14,8 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/identity"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/result/identity"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/telemetry"

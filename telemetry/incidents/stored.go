@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"reflect"
 
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/identity"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/result/identity"
 )
 
 // storedLabel is the file label.json.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/identity"
+	"github.com/orrery-sim/orrery/internal/result/identity"
 )
 
 func TestReplacesOnlyTheSameIncident(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"

@@ -16,7 +16,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/orrery-sim/orrery/internal/escape"
+	"github.com/orrery-sim/orrery/internal/base/escape"
 )
 
 // endpoint says where and how one signal is sent. The variables are those of "OTLP Exporter Configuration Options" in the

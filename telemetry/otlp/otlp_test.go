@@ -17,7 +17,7 @@ import (
 	"go.opentelemetry.io/collector/pdata/ptrace/ptraceotlp"
 	"google.golang.org/grpc"
 
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/telemetry"

@@ -19,7 +19,7 @@ import (
 	"go.opentelemetry.io/collector/pdata/pmetric/pmetricotlp"
 	"google.golang.org/grpc"
 
-	"github.com/orrery-sim/orrery/internal/toy"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/telemetry"
 	"github.com/orrery-sim/orrery/telemetry/logs"

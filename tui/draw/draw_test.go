@@ -12,7 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 )
 
 func stripped(text string) string { return ansi.Strip(text) }

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/digits"
+	"github.com/orrery-sim/orrery/internal/base/digits"
 )
 
 // Seconds renders a virtual time for a sentence, to the millisecond at most: 5s, 6.42s.

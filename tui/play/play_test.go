@@ -13,8 +13,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/orrery-sim/orrery/faults"
-	_ "github.com/orrery-sim/orrery/internal/steady"
-	"github.com/orrery-sim/orrery/internal/toy"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
+	"github.com/orrery-sim/orrery/internal/dev/toy"
 	"github.com/orrery-sim/orrery/nodes/echo"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"

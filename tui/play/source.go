@@ -4,7 +4,7 @@ import (
 	"path"
 	"strconv"
 
-	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/base/locate"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/orrery-sim/orrery/faults"
-	_ "github.com/orrery-sim/orrery/internal/steady"
+	_ "github.com/orrery-sim/orrery/internal/dev/steady"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/tui/tape"
 )

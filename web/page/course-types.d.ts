@@ -1,4 +1,4 @@
-// The views of the course, from internal/course/view.go.
+// The views of the course, from internal/view/course/view.go.
 
 /** The page only passes a state on. */
 export interface State {

@@ -1,4 +1,4 @@
-// The course. The simulator makes each view, and each button has the next state: see internal/course.
+// The course. The simulator makes each view, and each button has the next state: see internal/view/course.
 import { h } from './dom.js';
 import { Engine } from './engine.js';
 import { format } from './link.js';

@@ -1,4 +1,4 @@
-// How each kind of mark looks in the page. Go has laid the marks out on a grid of cells: see internal/shape/mark.go.
+// How each kind of mark looks in the page. Go has laid the marks out on a grid of cells: see internal/view/shape/mark.go.
 import { svg } from './dom.js';
 
 /**

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/orrery-sim/orrery/internal/escape"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // This file contains a parser for EDN (https://github.com/edn-format/edn) as Jepsen and Clojure

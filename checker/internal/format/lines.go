@@ -6,7 +6,7 @@ import (
 	"errors"
 	"io"
 
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // errTooLong is the error for a file longer than MaxBytes.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/inventory"
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/nodes/kit"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/podspec"
+	"github.com/orrery-sim/orrery/internal/importer/podspec"
 	"github.com/orrery-sim/orrery/sim"
 )
 

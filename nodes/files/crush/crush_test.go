@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/effort"
-	"github.com/orrery-sim/orrery/internal/golden"
+	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/internal/dev/golden"
 	_ "github.com/orrery-sim/orrery/nodes/systest" // for its flag -systest.seeds
 	"pgregory.net/rapid"
 )

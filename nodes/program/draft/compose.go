@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/compose"
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/textfile"
-	"github.com/orrery-sim/orrery/internal/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
 
 func isCompose(path string) bool {

@@ -9,8 +9,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/textfile"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 )
 
 // Scenario drafts the scenario file of a program: a folder with package main, or a WebAssembly file. The result is

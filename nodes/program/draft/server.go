@@ -8,9 +8,9 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/format"
-	"github.com/orrery-sim/orrery/internal/gomodule"
-	"github.com/orrery-sim/orrery/internal/locate"
+	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/nodes/program/internal/gomodule"
 )
 
 func isClient(folder string) bool {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/orrery-sim/orrery/internal/serve"
+	"github.com/orrery-sim/orrery/internal/base/serve"
 )
 
 func TestServerWithClient(t *testing.T) {

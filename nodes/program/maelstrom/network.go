@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/firstnode"
-	"github.com/orrery-sim/orrery/internal/suggest"
+	"github.com/orrery-sim/orrery/internal/base/firstnode"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 )
 
 // Healed returns the time of the first scrape, at or after a time, in which nothing is amiss: all targets answer, all

@@ -3,7 +3,7 @@ package scrape
 import (
 	"strconv"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 )
 
 // kubeNames are the metrics of kube-state-metrics that follow from the inventory, besides the restarts.

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/inventory"
+	"github.com/orrery-sim/orrery/internal/base/inventory"
 )
 
 const (

@@ -4,7 +4,7 @@ package chapter
 import (
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/course"
+	"github.com/orrery-sim/orrery/internal/view/course"
 	"github.com/orrery-sim/orrery/tui/draw"
 )
 

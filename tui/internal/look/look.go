@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/digits"
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/tui/draw"

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/shape"
+	"github.com/orrery-sim/orrery/internal/view/shape"
 	"github.com/orrery-sim/orrery/tui/draw"
 )
 

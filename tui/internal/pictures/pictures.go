@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/shape"
+	"github.com/orrery-sim/orrery/internal/view/shape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 	"github.com/orrery-sim/orrery/tui/draw"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/scene"
+	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/tui/draw"
 	"github.com/orrery-sim/orrery/tui/internal/look"
 )

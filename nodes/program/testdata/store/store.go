@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/serve/loop"
+	"github.com/orrery-sim/orrery/internal/base/serve/loop"
 )
 
 // data is all that n1 stores, in its memory.

@@ -1,0 +1,185 @@
+package deploy
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/nodes/program/internal/installed"
+	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
+	"github.com/orrery-sim/orrery/sim/record"
+)
+
+// FinalClient is the node that keeps a run going until the field finally is judged.
+const FinalClient = "finally"
+
+// audit is what a run knows of one promise.
+type audit struct {
+	*Promise
+	asked    bool   // the query has succeeded once
+	versions string // of the rows in its tables, when it was last asked
+	broken   string // why it did not hold then, or ""
+	event    uint64 // of that answer
+	failure  error  // of its last try, or the first that came after a success
+	final    bool   // it was asked after the clients had ended
+}
+
+// audit begins to ask a promise after each transaction, through a session on the node of its server.
+func (r *Running) audit(run *scenarios.Run, p *Promise) {
+	if !slices.ContainsFunc(r.audits, func(a *audit) bool { return a.Server == p.Server }) {
+		r.instances[p.Server].Beside(func(proc *sim.Proc) { r.follow(proc, p.Server) })
+	}
+	if p.Finally && !slices.ContainsFunc(r.audits, func(a *audit) bool { return a.Finally }) {
+		s, w := run.Scenario, run.World
+		patience := min(30*time.Second, 50*s.Workload.Timeout) // a run gives its clients 100 timeouts
+		w.At(s.Run+s.Settle-1, "the clients end", func() {
+			w.Client(FinalClient, func(proc *sim.Proc) { r.conclude(proc, patience) })
+		})
+	}
+	r.audits = append(r.audits, &audit{Promise: p})
+}
+
+// openReader returns a session that cannot write, and gives way at once. Waiting for a lock, it could deadlock a migration.
+func openReader(p *sim.Proc, in *installed.Instance) (*installed.Session, error) {
+	session, err := in.Open(p)
+	if err != nil {
+		return nil, err
+	}
+	if _, err = session.Query("SET default_transaction_read_only = on; SET lock_timeout = 1; SET idle_session_timeout = 0"); err != nil {
+		session.Close()
+		return nil, err
+	}
+	return session, nil
+}
+
+// follow runs as long as the server does.
+func (r *Running) follow(p *sim.Proc, server string) {
+	for ; ; p.Sleep(10 * time.Millisecond) { // the server starts, recovers or shuts down
+		session, err := openReader(p, r.instances[server])
+		if err != nil {
+			continue
+		}
+		for seen := ""; ; session.AwaitAnswer() {
+			tables, err := session.Query("SELECT pg_current_snapshot()")
+			if err != nil {
+				break
+			}
+			if now := tables[0].Rows[0][0]; now != seen && r.askAll(p, session, server) {
+				seen = now
+			}
+		}
+		session.Close()
+	}
+}
+
+// askAll reports whether no query had to give way.
+func (r *Running) askAll(p *sim.Proc, session *installed.Session, server string) (complete bool) {
+	complete = true
+	for _, a := range r.audits {
+		if a.Server != server {
+			continue
+		}
+		if complete = a.ask(p, session) && complete; a.broken != "" && !a.Finally {
+			p.Fail(a.Check, "%s", a.broken)
+		}
+	}
+	return complete
+}
+
+// tablesRead lists the tables that the current transaction has read, also through views and functions.
+const tablesRead = `SELECT DISTINCT c.oid::regclass::text FROM pg_locks l JOIN pg_class c ON c.oid = l.relation
+	WHERE l.pid = pg_backend_pid() AND c.relkind IN ('r', 'm') AND c.relnamespace <> 'pg_catalog'::regnamespace ORDER BY 1`
+
+// ask runs the query, and counts a chance if its tables have changed. It reports false if it should be asked again.
+func (a *audit) ask(p *sim.Proc, session *installed.Session) bool {
+	const lockNotAvailable = "55P03"
+	rows, versions, err := a.query(session)
+	if e := new(installed.SQLError); errors.Is(err, installed.ErrDown) || errors.As(err, &e) && e.Code == lockNotAvailable {
+		return false
+	}
+	if !a.asked || a.failure == nil { // before its first success, a program may still be creating the tables
+		a.failure = err
+	}
+	if err != nil {
+		return true
+	}
+	if a.asked && versions != a.versions {
+		p.Chance(a.Check)
+	}
+	a.asked, a.versions, a.broken, a.event = true, versions, a.judge(rows), p.World().Events()
+	return true
+}
+
+// query returns the rows of the promise, and a text that changes with each row of the tables that it reads.
+func (a *audit) query(session *installed.Session) (rows installed.Table, versions string, err error) {
+	tables, err := session.Query(a.SQL + "\n;" + tablesRead)
+	if err != nil {
+		return rows, "", err
+	}
+	if len(tables) != 2 {
+		return rows, "", errors.New("expected one statement that returns rows")
+	}
+	var sql strings.Builder
+	for _, name := range tables[1].Rows {
+		fmt.Fprintf(&sql, "SELECT count(*), sum(xmin::text::bigint) FROM ONLY %s;", name[0])
+	}
+	sums, err := session.Query(sql.String())
+	return tables[0], fmt.Sprint(sums), err
+}
+
+// judge returns why some rows break the promise, or "".
+func (a *audit) judge(t installed.Table) string {
+	const longest = 60 // characters of a value
+	if len(t.Rows) == a.Rows {
+		return ""
+	}
+	text := fmt.Sprintf("the query returns %s, expected %d", record.Count(len(t.Rows), "row"), a.Rows)
+	if len(t.Rows) == 0 {
+		return text
+	}
+	var values []string
+	for i, column := range t.Columns {
+		values = append(values, fmt.Sprintf("%s=%.*s", column, longest, t.Rows[0][i]))
+	}
+	return text + ": " + strings.Join(values, ", ")
+}
+
+// conclude asks the promises of the field finally after all other clients have ended, until they hold or its patience ends.
+func (r *Running) conclude(p *sim.Proc, patience time.Duration) {
+	const every = 100 * time.Millisecond
+	for p.World().ClientsLeft() > 1 {
+		p.Sleep(every)
+	}
+	isOpen := func(a *audit) bool { return a.Finally && (!a.final || a.broken != "") }
+	for end := p.Elapsed() + patience; p.Elapsed() < end && slices.ContainsFunc(r.audits, isOpen); p.Sleep(every) {
+		for _, a := range r.audits {
+			if in := r.instances[a.Server]; isOpen(a) && in.Node.Up() {
+				in.Node.Go(FinalClient, func(p *sim.Proc) { a.askFinally(p, in) })
+			}
+		}
+	}
+}
+
+func (a *audit) askFinally(p *sim.Proc, in *installed.Instance) {
+	if session, err := openReader(p, in); err == nil {
+		a.final = a.ask(p, session) || a.final
+		session.Close()
+	}
+}
+
+func (r *Running) verdict(p *Promise) scenarios.Result {
+	a := r.audits[slices.IndexFunc(r.audits, func(a *audit) bool { return a.Promise == p })]
+	switch {
+	case a.failure != nil:
+		return scenarios.Result{Verdict: checker.Unknown, Reason: "the query fails: " + a.failure.Error()}
+	case !a.asked || p.Finally && !a.final:
+		return scenarios.Result{Verdict: checker.Unknown, Reason: p.Server + " was down or locked when the query was due"}
+	case a.broken != "":
+		return scenarios.Result{Verdict: checker.Violated, Reason: a.broken, Event: a.event, Nodes: []string{p.Server}}
+	}
+	return scenarios.Result{Verdict: checker.OK}
+}
