@@ -83,7 +83,7 @@ func longTest(t checker.T) {
 // TestChapter compares the code and the failure in the chapter with this file, except for numbers,
 // which differ from run to run.
 func TestChapter(t *testing.T) {
-	const chapter = "../docs/12-check-your-system.md"
+	const chapter = "../docs/guides/check-your-system.md"
 	text, err := os.ReadFile(chapter)
 	if err != nil {
 		t.Fatal(err)

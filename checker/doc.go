@@ -118,6 +118,6 @@
 // # Broken files
 //
 // Errors list up to twenty problems with file, line and column. A file that ends in the middle of a
-// form is an error unless [ReadOptions] allow it. docs/files.md lists the accepted encodings,
+// form is an error unless [ReadOptions] allow it. docs/reference/files.md lists the accepted encodings,
 // and the limits of size and nesting.
 package checker

@@ -20,9 +20,9 @@ import (
 	"github.com/orrery-sim/orrery/nodes"
 )
 
-var onlyDocument = flag.String("document", "", "TestDocuments reads only files with this text in their path, such as 32")
+var onlyDocument = flag.String("document", "", "TestDocuments reads only files with this text in their path, such as queues")
 
-// TestDocuments runs the commands that the README and the chapters in docs/ show, and
+// TestDocuments runs the commands that the README and the pages in docs/ show, and
 // compares what they print with the text below them:
 //
 //	```console
@@ -33,7 +33,7 @@ var onlyDocument = flag.String("document", "", "TestDocuments reads only files w
 //
 // With cat, a block can also show a file that a command wrote. A line of three dots stands for
 // any number of lines. With -update, blocks without such a line are rewritten. The same command
-// in two places runs once. Commands that run many seeds, and the chapters from 20 on, run only with ORRERY_TESTS=all
+// in two places runs once. Commands that run many seeds, and the expensive pages, run only with ORRERY_TESTS=all
 // or -document.
 func TestDocuments(t *testing.T) {
 	if testing.Short() {
@@ -41,14 +41,10 @@ func TestDocuments(t *testing.T) {
 	}
 	t.Chdir("..") // the reader is in the project's folder
 	defer emptyTestdata(t)()
-	paths, err := filepath.Glob("docs/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	texts := map[string]string{}
 	printed := map[string]func() string{} // by command line
-	for _, path := range append(paths, "README.md") {
-		if !strings.Contains(path, *onlyDocument) || path > "docs/2" && *onlyDocument == "" && !effort.All() {
+	for _, path := range manualPages(t) {
+		if !strings.Contains(path, *onlyDocument) || isExpensive(path) && *onlyDocument == "" && !effort.All() {
 			continue
 		}
 		text, err := os.ReadFile(path)
@@ -87,8 +83,52 @@ func TestDocuments(t *testing.T) {
 	}
 	running.Wait()
 	for path, text := range texts {
-		t.Run(filepath.Base(path), func(t *testing.T) { document(t, path, text, printed) })
+		t.Run(strings.TrimPrefix(path, "docs/"), func(t *testing.T) { document(t, path, text, printed) })
 	}
+}
+
+// manualPages returns the paths of the README and of all pages below docs.
+func manualPages(t *testing.T) []string {
+	paths := []string{"README.md"}
+	err := fs.WalkDir(os.DirFS("."), "docs", func(path string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(path) == ".md" {
+			paths = append(paths, path)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, prefix := range expensivePages {
+		if !slices.ContainsFunc(paths, func(path string) bool { return strings.HasPrefix(path, prefix) }) {
+			t.Errorf("expensivePages lists %s, which does not exist", prefix)
+		}
+	}
+	return paths
+}
+
+// expensivePages are the pages and folders whose commands take too long for an ordinary go test.
+var expensivePages = []string{
+	"docs/concepts/compared-with-linux.md",
+	"docs/concepts/numbers.md",
+	"docs/concepts/stories.md",
+	"docs/failures/",
+	"docs/guides/alerts.md",
+	"docs/guides/from-traces.md",
+	"docs/guides/incidents.md",
+	"docs/guides/logs.md",
+	"docs/guides/metrics.md",
+	"docs/guides/pictures.md",
+	"docs/guides/risks.md",
+	"docs/guides/space-time.md",
+	"docs/guides/traces.md",
+	"docs/project/",
+	"docs/reference/",
+	"docs/teach/labs.md",
+}
+
+func isExpensive(path string) bool {
+	return slices.ContainsFunc(expensivePages, func(prefix string) bool { return strings.HasPrefix(path, prefix) })
 }
 
 // emptyTestdata moves the folder testdata aside, because orrery shrink saves failures there and never overwrites one. The
@@ -196,7 +236,7 @@ func content(t *testing.T, file string) string {
 	return strings.TrimRight(string(text), "\n")
 }
 
-// madeWith finds the version of Go on which the outputs of a chapter depend.
+// madeWith finds the version of Go on which the outputs of a page depend.
 var madeWith = regexp.MustCompile(`made with Go ([0-9.]+[0-9])`)
 
 // words splits a command line at spaces, except in single quotes.

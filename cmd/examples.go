@@ -15,7 +15,7 @@ func (p program) examplesCommand() *cobra.Command {
 		Use:   "examples DIR",
 		Short: "write the example files and programs of the manual",
 		Long: `Write the example files and programs of the manual into a new or empty folder. In that folder, the
-commands of the chapters work as they do in a clone of Orrery.`,
+commands of the manual work as they do in a clone of Orrery.`,
 		Example: p.examples(example{"examples tour", "write tour/docs/kv/kv.yaml and the others"}),
 		Args:    one("a folder", "tour"),
 		RunE: func(c *cobra.Command, args []string) error {

@@ -10,7 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// This file keeps flags and JSON keys of earlier releases: see docs/upgrading.md.
+// This file keeps flags and JSON keys of earlier releases: see docs/project/upgrading.md.
 
 // addFormerFlags adds flags that still work, but that the help does not show.
 func addFormerFlags(c *cobra.Command) {

@@ -49,7 +49,7 @@ func TestReference(t *testing.T) {
 		index += fmt.Sprintf("\n| [%s](%s.md) | `orrery %s` |", page.title, page.file, page.command)
 	}
 	check("README", "Reference", func(p *manualPage) {
-		p.say("These pages are for looking things up. To learn Orrery, read [the chapters](../README.md).\n\n%s", index)
+		p.say("These pages are for looking things up. To learn Orrery, read [the manual](../README.md).\n\n%s", index)
 	})
 }
 

@@ -20,7 +20,7 @@ func canShowShop(t *testing.T) bool {
 	if !effort.All() && *onlyDocument == "" {
 		return false
 	}
-	builds := shopBuilds.FindStringSubmatch(content(t, "docs/08-your-services.md"))
+	builds := shopBuilds.FindStringSubmatch(content(t, "docs/start/your-services.md"))
 	if builds == nil {
 		t.Fatal("the chapter on services does not name the builds from which its outputs come")
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // What is the former name of [Step].
 //

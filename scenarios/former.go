@@ -9,7 +9,7 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Failure is a run of a sweep that did not end as expected.
 //

@@ -9,7 +9,7 @@ import (
 )
 
 // This file keeps command lines and programs working that rely on the servers, knobs or length that a built-in
-// scenario had in an earlier release: see docs/upgrading.md.
+// scenario had in an earlier release: see docs/project/upgrading.md.
 
 // formerRelease names the folder with the earlier files of a system, and ends their names: raft/storm-35ea562.
 const formerRelease = "35ea562"

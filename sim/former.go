@@ -2,7 +2,7 @@ package sim
 
 import "time"
 
-// This file keeps names and behaviour of earlier releases: see docs/upgrading.md.
+// This file keeps names and behaviour of earlier releases: see docs/project/upgrading.md.
 
 // ErrNotUnderWay is the former name of [ErrNotInFlight].
 //

@@ -15,7 +15,7 @@ import (
 	"github.com/orrery-sim/orrery/tui/draw"
 )
 
-const tutorial = "../docs/02-player.md"
+const tutorial = "../docs/guides/player.md"
 
 // block is a fenced block of the tutorial: keys that are pressed, or the screen that is
 // seen then.

@@ -11,7 +11,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// Each row of the tables in docs/25-overload.md is a scenario, measured as it is and after a change of
+// Each row of the tables in docs/failures/overload.md is a scenario, measured as it is and after a change of
 // its text.
 func TestOverloadChapter(t *testing.T) {
 	for _, c := range []struct{ scenario, measured, old, new string }{
@@ -65,7 +65,7 @@ func TestWindowBoundary(t *testing.T) {
 // chapterShows checks that the chapter has a table row with this name in it and this end.
 func chapterShows(t *testing.T, name, end string) {
 	t.Helper()
-	chapter, err := os.ReadFile("../../docs/25-overload.md")
+	chapter, err := os.ReadFile("../../docs/failures/overload.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +74,7 @@ func chapterShows(t *testing.T, name, end string) {
 			return
 		}
 	}
-	t.Errorf("docs/25-overload.md has no row with `%s` that ends with %s", name, end)
+	t.Errorf("docs/failures/overload.md has no row with `%s` that ends with %s", name, end)
 }
 
 // measure runs a scenario with seed 1 and returns a metric such as "failed for k2", for people.

@@ -108,9 +108,9 @@ func TestCheApproximation(t *testing.T) {
 // chapterShows checks that the chapter on caching has this table row.
 func chapterShows(t *testing.T, format string, args ...any) {
 	t.Helper()
-	chapter, err := os.ReadFile("../../docs/22-cache.md")
+	chapter, err := os.ReadFile("../../docs/failures/cache.md")
 	if row := fmt.Sprintf(format, args...); err != nil || !strings.Contains(string(chapter), row+"\n") {
-		t.Errorf("docs/22-cache.md does not have the row %s (%v)", row, err)
+		t.Errorf("docs/failures/cache.md does not have the row %s (%v)", row, err)
 	}
 }
 

@@ -2,7 +2,7 @@ package cache
 
 import "github.com/orrery-sim/orrery/nodes/kit"
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Values of the knobs strategy, eviction and placement.
 //

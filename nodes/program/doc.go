@@ -46,7 +46,8 @@
 //	  headers: {Authorization: Bearer test}               # of all operations; each can have its own
 //	  read: {request: "GET :8080/count/{key}", value: sums.0.total}
 //
-// The field users replaces http with sequences of requests, and stubs stands in for outside APIs. Chapter 11 explains them.
+// The field users replaces http with sequences of requests, and stubs stands in for outside APIs.
+// docs/start/your-own-program.md explains them.
 //
 //	users:
 //	  buy:
@@ -64,7 +65,7 @@
 //
 // # Real servers
 //
-// These fields describe a server that needs more. docs/07-real-servers.md explains them.
+// These fields describe a server that needs more. docs/guides/real-servers.md explains them.
 //
 //	program: example.com/db/cmd/db@v1.2.0   # an import path with a version, which is the knob version
 //	upgrade: v1.3.0                         # the program after "do upgrade n1", until "do downgrade n1"
@@ -98,7 +99,7 @@
 // # Services on PostgreSQL and Redis
 //
 // A Compose file replaces the field program. Its services with build run as programs, and the images postgres and redis
-// are the servers that are installed on this machine. Images of Kafka and S3 get stand-ins. docs/08-your-services.md explains it.
+// are the servers that are installed on this machine. Images of Kafka and S3 get stand-ins. docs/start/your-services.md explains it.
 //
 //	compose: compose.yaml                     # or a list: later files override, and other names are files with variables
 //	programs:                                 # changes of its services
@@ -156,7 +157,7 @@
 //
 //   - The host name is the name of the node. The names of all nodes resolve to addresses: 10.0.0.1 is the
 //     first node of the world. Other names do not exist.
-//   - The system calls of Linux for files, locks, pipes, mapped memory and sockets: see docs/compared-with-linux.md.
+//   - The system calls of Linux for files, locks, pipes, mapped memory and sockets: see docs/concepts/compared-with-linux.md.
 //   - TCP and UDP between the nodes. Ports on 127.0.0.1 are private. Node.Terminate sends SIGTERM.
 //   - An empty disk with the folder /tmp. It survives crashes as ext4 does. In scenarios, it has 512 MiB by default.
 //   - One core, and by default 256 MiB of memory. The default of GOGC is 400, which makes runs faster.

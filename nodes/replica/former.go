@@ -2,7 +2,7 @@ package replica
 
 import "github.com/orrery-sim/orrery/nodes/kit"
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Answer is the former name of [kit.Answer].
 //

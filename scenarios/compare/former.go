@@ -9,7 +9,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Average is a measure whose value is the mean of all runs.
 //

@@ -65,7 +65,7 @@ func Example() {
 }
 
 func TestChapterShowsThisExample(t *testing.T) {
-	chapter, err := os.ReadFile("../../docs/65-pictures.md")
+	chapter, err := os.ReadFile("../../docs/guides/pictures.md")
 	if err != nil {
 		t.Fatal(err)
 	}

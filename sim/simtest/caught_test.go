@@ -10,7 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/simtest"
 )
 
-// These are the programs of docs/18-what-the-simulator-catches.md. Each breaks a rule.
+// These are the programs of docs/concepts/what-the-simulator-catches.md. Each breaks a rule.
 
 func mapOrder(t *simtest.T) {
 	w := t.New(sim.Config{})
@@ -92,7 +92,7 @@ var caught = map[string]func(t *simtest.T){
 
 // The chapter shows these programs and what they print.
 func TestChapterOnWhatIsCaught(t *testing.T) {
-	chapter, err := os.ReadFile("../../docs/18-what-the-simulator-catches.md")
+	chapter, err := os.ReadFile("../../docs/concepts/what-the-simulator-catches.md")
 	if err != nil {
 		t.Fatal(err)
 	}

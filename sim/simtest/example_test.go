@@ -103,7 +103,7 @@ func TestChapter(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it compiles a test")
 	}
-	const chapter = "../../docs/10-your-own-code.md"
+	const chapter = "../../docs/start/your-own-code.md"
 	text, err := os.ReadFile(chapter)
 	if err != nil {
 		t.Fatal(err)

@@ -1,6 +1,6 @@
 package logs
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Err returns the first error.
 //

@@ -5,7 +5,7 @@ import (
 	"github.com/orrery-sim/orrery/telemetry"
 )
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Name returns the label run of every series.
 //

@@ -2,7 +2,7 @@ package spacetime
 
 import "github.com/orrery-sim/orrery/sim/record"
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Node is the former name of [record.Node].
 //

@@ -7,7 +7,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// This file keeps names of earlier releases: see docs/upgrading.md.
+// This file keeps names of earlier releases: see docs/project/upgrading.md.
 
 // Diff is the former name of [record.Diff].
 //

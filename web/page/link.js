@@ -4,7 +4,7 @@ import { kept } from './kept.js';
 import { TOO_LARGE, unpack } from './packed.js';
 
 const VIEWS = ['gallery', 'story', 'bench', 'compare', 'lesson', 'course'];
-const FORMAT = 2; // see docs/formats.md; a link without a text still has format 1
+const FORMAT = 2; // see docs/reference/formats.md; a link without a text still has format 1
 const FORMER = '-35ea562'; // ends the name of a scenario as it was when links had no format
 
 /** listed returns the scenarios of a system that the gallery offers. */

@@ -1,6 +1,6 @@
 // What a learner has done. It stays in this browser.
 
-const KEY = 'orrery-course', FORMAT = 1; // see docs/formats.md
+const KEY = 'orrery-course', FORMAT = 1; // see docs/reference/formats.md
 
 /** @typedef {{ format: number, done: string[], answers: Record<string, number> }} Progress answers are by lesson and question */
 

@@ -47,7 +47,7 @@ func importable(t *testing.T, project fs.FS) (dirs []string) {
 
 func TestEachPackageHasOneClass(t *testing.T) {
 	project := os.DirFS("../../..")
-	page, err := fs.ReadFile(project, "docs/packages.md")
+	page, err := fs.ReadFile(project, "docs/reference/packages.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,11 +59,11 @@ func TestEachPackageHasOneClass(t *testing.T) {
 	}
 	for _, dir := range importable(t, project) {
 		if listed[dir] != 1 {
-			t.Errorf("docs/packages.md lists %s %d times: give it one class, or move it below internal", dir, listed[dir])
+			t.Errorf("docs/reference/packages.md lists %s %d times: give it one class, or move it below internal", dir, listed[dir])
 		}
 		delete(listed, dir)
 	}
 	for dir := range listed {
-		t.Errorf("docs/packages.md lists %s, which cannot be imported", dir)
+		t.Errorf("docs/reference/packages.md lists %s, which cannot be imported", dir)
 	}
 }

@@ -1,4 +1,4 @@
-// Package format has the format numbers of the files that Orrery saves. docs/formats.md describes them.
+// Package format has the format numbers of the files that Orrery saves. docs/reference/formats.md describes them.
 //
 // Raise a number when an earlier Orrery would misread a new file. Histories have their number in package checker,
 // and links in web/page/link.js.

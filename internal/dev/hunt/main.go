@@ -4,8 +4,8 @@
 //
 //	go run ./internal/dev/hunt [flags] [SYSTEM | SYSTEM/MUTANT]...
 //
-// It prints the table of docs/track-record.md, a row at a time. Without arguments it measures all systems.
-// With -shrink it measures the shrinker, for docs/14-shrinking.md.
+// It prints the table of docs/project/track-record.md, a row at a time. Without arguments it measures all systems.
+// With -shrink it measures the shrinker, for docs/guides/shrinking.md.
 package main
 
 import (

@@ -14,7 +14,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 )
 
-// writeShrunk shrinks the first failure of each mutant, and prints the table of docs/14-shrinking.md.
+// writeShrunk shrinks the first failure of each mutant, and prints the table of docs/guides/shrinking.md.
 func (h hunter) writeShrunk(out io.Writer, names []string) error {
 	const fewFaults = 6
 	list, err := targets(names)

@@ -318,7 +318,7 @@ require (
 )
 -- bench/go.mod
 require five.org/bench v1.0.0
--- docs/dependencies.md
+-- docs/project/dependencies.md
 | module | version | what for, BAD dependencies |
 |---|---|---|
 | ` + "`one.org/direct`" + ` | v1.0.0 | |

@@ -29,7 +29,7 @@ var textRules = []rule{
 	{"machine-paths", "other people do not have this folder", eachLine(machinePaths, "contains a path from somebody's machine")},
 	{"plain-words", "users read these texts once, in a hurry: CONTRIBUTING.md has the guide", checkProse},
 	{"links", "links in documents must work", checkLinks},
-	{"dependencies", "docs/dependencies.md explains every module that we import directly, and no other", checkDependencies},
+	{"dependencies", "docs/project/dependencies.md explains every module that we import directly, and no other", checkDependencies},
 }
 
 // The patterns are concatenated so that they do not match this file.
@@ -202,7 +202,7 @@ func (r *repo) leads(dir, target string) bool {
 	return err == nil
 }
 
-const dependencies = "docs/dependencies.md"
+const dependencies = "docs/project/dependencies.md"
 
 var (
 	// A row of the table begins with the module, as code, and its version.

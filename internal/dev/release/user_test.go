@@ -26,7 +26,7 @@ func TestUser(t *testing.T) {
 	t.Run("program", func(t *testing.T) { testOwnProgram(fromGit.empty(t)) })
 }
 
-// runExamples finds the bug of chapter 11.
+// runExamples finds the bug of docs/start/your-own-program.md.
 func runExamples(s shell) {
 	s.run("orrery run docs/kv/kv.yaml").expect(64, "examples tour")
 	s.run("orrery examples tour").expect(0)
@@ -42,7 +42,7 @@ func writeSite(s shell) {
 	}
 }
 
-// testOwnSystem follows chapter 10, and then keeps a failure in both ways: shrunk, and saved by the player.
+// testOwnSystem follows docs/start/your-own-code.md, and then keeps a failure in both ways: shrunk, and saved by the player.
 func testOwnSystem(s shell) {
 	const sync, noSync = "s.journal.Sync(p)", "// no sync"
 	s.run("go mod init example.com/shop").expect(0)
@@ -60,7 +60,7 @@ func testOwnSystem(s shell) {
 	s.run("go test -v ./lock -run TestSystem/fail").expect(0, "PASS: TestSystem/fail/")
 }
 
-// testOwnProgram follows chapter 11: the installed command, and then a test module beside the program.
+// testOwnProgram follows docs/start/your-own-program.md: the installed command, and then a test module beside the program.
 func testOwnProgram(s shell) {
 	const goMod = "module example.com/store\n\ngo 1.26.0\n"
 	s.write("go.mod", goMod)

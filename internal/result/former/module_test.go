@@ -43,7 +43,7 @@ func TestCodeOfUsers(t *testing.T) {
 		t.Errorf("%v:\n%s", err, out)
 	}
 
-	// Since 35ea562, a power loss resets the next call. The example needs the line that docs/upgrading.md gives.
+	// Since 35ea562, a power loss resets the next call. The example needs the line that docs/project/upgrading.md gives.
 	example := filepath.Join(dir, "mine/mine_test.go")
 	mended := strings.Replace(string(must(os.ReadFile(example))), "server.Restart()", "server.Kill(); server.Restart()", 1)
 	if err := os.WriteFile(example, []byte(mended), 0o600); err != nil {

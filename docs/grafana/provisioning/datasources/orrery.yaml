@@ -1,4 +1,4 @@
-# Prometheus with the metrics of runs, as docs/61-metrics.md starts it.
+# Prometheus with the metrics of runs, as docs/guides/metrics.md starts it.
 apiVersion: 1
 datasources:
   - name: Orrery
