@@ -134,7 +134,7 @@ func TestReal(t *testing.T) {
 	}
 }
 
-// The chapter on services shows this test.
+// docs/guides/go-test.md shows this test.
 func TestFixedStock(t *testing.T) {
 	needsServers(t)
 	s, err := scenarios.Catalog{System}.Load(shopFolder + "stock.yaml")

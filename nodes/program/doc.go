@@ -47,7 +47,7 @@
 //	  read: {request: "GET :8080/count/{key}", value: sums.0.total}
 //
 // The field users replaces http with sequences of requests, and stubs stands in for outside APIs.
-// docs/start/your-own-program.md explains them.
+// docs/guides/http-apis.md explains them.
 //
 //	users:
 //	  buy:
@@ -65,7 +65,7 @@
 //
 // # Real servers
 //
-// These fields describe a server that needs more. docs/guides/real-servers.md explains them.
+// These fields describe a server that needs more. docs/reference/servers.md explains them.
 //
 //	program: example.com/db/cmd/db@v1.2.0   # an import path with a version, which is the knob version
 //	upgrade: v1.3.0                         # the program after "do upgrade n1", until "do downgrade n1"
