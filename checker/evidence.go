@@ -3,7 +3,8 @@ package checker
 import (
 	"cmp"
 	"slices"
-	"strconv"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // A tally counts the answers that could have contradicted a model. Each follows an acknowledged
@@ -100,15 +101,15 @@ func (t *tally) report(r *Result) {
 	r.Chances = t.chances
 	switch {
 	case t.model == "lock":
-		r.Evidence = amount(t.chances, "request") + " for a lock that another client held"
+		r.Evidence = words.Amount(t.chances, "request") + " for a lock that another client held"
 	case t.model == "":
-		r.Evidence = amount(t.chances, "answer") + " after an earlier operation"
+		r.Evidence = words.Amount(t.chances, "answer") + " after an earlier operation"
 	case t.writes == 0:
 		r.Evidence = "no write succeeded"
 	case t.grace > 0:
-		r.Evidence = amount(t.chances, "read") + " long enough after " + amount(t.writes, "write")
+		r.Evidence = words.Amount(t.chances, "read") + " long enough after " + words.Amount(t.writes, "write")
 	default:
-		r.Evidence = amount(t.chances, "read") + " after " + amount(t.writes, "write")
+		r.Evidence = words.Amount(t.chances, "read") + " after " + words.Amount(t.writes, "write")
 	}
 }
 
@@ -133,23 +134,8 @@ func (t *txnHistory) countReads(r *Result) {
 			}
 		}
 	}
-	r.Evidence = amount(r.Chances, "read") + " of keys with " + amount(writes, "write")
+	r.Evidence = words.Amount(r.Chances, "read") + " of keys with " + words.Amount(writes, "write")
 	if writes == 0 {
 		r.Evidence = "no write succeeded"
 	}
-}
-
-// amount returns a text such as "no read" or "1,204 reads".
-func amount(n int, noun string) string {
-	switch n {
-	case 0:
-		return "no " + noun
-	case 1:
-		return "1 " + noun
-	}
-	digits := strconv.Itoa(n)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits + " " + noun + "s"
 }

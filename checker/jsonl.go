@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker/internal/format"
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // jsonVersion is the version of the format, which the header has in its field "history".
@@ -152,7 +153,7 @@ func (r *jsonReader) checkNumber(n int) {
 	if n += r.broken; r.announced < 0 || n == r.announced {
 		return
 	}
-	what := fmt.Sprintf("the header announces %s, the file has %d", count(r.announced, "operation"), n)
+	what := fmt.Sprintf("the header announces %s, the file has %d", words.Count(r.announced, "operation"), n)
 	if n < r.announced {
 		r.p.Cut(r.headerAt, what)
 	} else {

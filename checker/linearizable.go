@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // Linearizable checks that every operation took effect at one instant between its call and its
@@ -185,9 +187,9 @@ func (r *Result) giveUp(keys []undecided, all int) {
 		for i, k := range keys {
 			names[i] = k.key
 		}
-		r.Reason += " for " + count(len(keys), "key") + ": " + listSome(names, 10)
+		r.Reason += " for " + words.Count(len(keys), "key") + ": " + listSome(names, 10)
 	}
-	r.Reason += fmt.Sprintf("; %d of %s fit together", first.explained, count(first.of, "operation"))
+	r.Reason += fmt.Sprintf("; %d of %s fit together", first.explained, words.Count(first.of, "operation"))
 	if all > 1 {
 		r.Reason += " for " + shorten(printable(first.key), 40)
 	}

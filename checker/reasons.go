@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // The functions below look for a single operation that contradicts the last one. They compare it
@@ -145,7 +147,7 @@ func explainSwap(h *History, c *contradiction, value Value, held int) (but strin
 		return "", nil
 	}
 	x := others[len(others)-1]
-	return c.had(h, x) + " and the value was " + shorten(value.String(), 40) + " only " + times(held), x
+	return c.had(h, x) + " and the value was " + shorten(value.String(), 40) + " only " + words.Times(held), x
 }
 
 // explainKV looks for text that is missing from the answer although no put replaced it.
@@ -272,7 +274,7 @@ func explainQueue(h *History, c *contradiction) (but string, by *call) {
 		return c.sourceless(h, value, "enqueued")
 	case len(taken) >= len(sources):
 		x := taken[len(taken)-1]
-		return c.had(h, x) + " and " + text + " was enqueued " + times(len(sources)), x
+		return c.had(h, x) + " and " + text + " was enqueued " + words.Times(len(sources)), x
 	}
 	if len(c.matching(func(x *call) bool { return x.op.Op == "dequeue" && x.open })) > 0 {
 		return "", nil
@@ -294,13 +296,6 @@ func explainQueue(h *History, c *contradiction) (but string, by *call) {
 		return "the queue was never empty during the call: it held " + listSome(texts, 5), nil
 	}
 	return "", nil
-}
-
-func times(n int) string {
-	if n == 1 {
-		return "once"
-	}
-	return fmt.Sprintf("%d times", n)
 }
 
 func explainLock(h *History, c *contradiction) (but string, by *call) {

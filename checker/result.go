@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // A Verdict is the outcome of a check.
@@ -141,9 +143,9 @@ func (r Result) title() string {
 
 // summary describes what was judged, as numbers.
 func (r Result) summary() string {
-	s := count(r.Operations, "operation")
+	s := words.Count(r.Operations, "operation")
 	if r.Keys > 1 {
-		s += ", " + count(r.Keys, "key")
+		s += ", " + words.Count(r.Keys, "key")
 	}
 	if r.Open > 0 {
 		s += fmt.Sprintf(", %d of unknown outcome", r.Open)
@@ -186,13 +188,6 @@ func (r Result) Report(width int) string {
 
 // String returns the first line of the report.
 func (r Result) String() string { return r.title() + " (" + r.summary() + ")" }
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
 
 // listSome joins the first n names and counts the rest.
 func listSome(names []string, n int) string {

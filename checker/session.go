@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // Session checks one of the four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer
@@ -104,7 +106,7 @@ func (c Session) judge(s *sessions, res *Result) {
 		res.Reason = fmt.Sprintf("step limit %d reached for what the reads must have had", s.limit)
 		return
 	}
-	res.Verdict, res.Evidence = OK, amount(res.Chances, "read")+" that had to see a write"
+	res.Verdict, res.Evidence = OK, words.Amount(res.Chances, "read")+" that had to see a write"
 	var first *regression
 	for _, k := range s.keys {
 		s.spent = 0

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // BoundedStaleness checks how stale reads are. No read may return a value that was overwritten more
@@ -24,7 +26,7 @@ func (BoundedStaleness) Name() string { return "bounded-staleness" }
 func (b BoundedStaleness) Doc() string {
 	s := fmt.Sprintf("no read returns a value that was overwritten more than %v before the read", b.MaxAge)
 	if b.MaxBehind > 0 {
-		s += ", or by more than " + count(b.MaxBehind, "version")
+		s += ", or by more than " + words.Count(b.MaxBehind, "version")
 	}
 	return s
 }
@@ -287,7 +289,7 @@ func (a *Age) explain(h *History) *Violation {
 	} else {
 		by := &h.Ops[a.by.seen]
 		v.Why = fmt.Sprintf("%s, which had been overwritten for %v and by %s when it was called: %s by %s %s at %s", h.subject(op, &call{op: by}),
-			rounded(int64(a.Age)), count(a.Behind, "version"), shorten(phrase(by), 40), clientName(by.Client), "had "+answered(by), h.moment(by.Return, op.Return))
+			rounded(int64(a.Age)), words.Count(a.Behind, "version"), shorten(phrase(by), 40), clientName(by.Client), "had "+answered(by), h.moment(by.Return, op.Return))
 		for _, i := range slices.Compact(slices.Sorted(slices.Values([]int{a.old.write, a.old.seen, a.by.write, a.by.seen}))) {
 			if i >= 0 && i != a.Read {
 				v.Contradicts = append(v.Contradicts, Involved{i, h.Ops[i]})

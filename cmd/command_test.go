@@ -440,7 +440,7 @@ func TestNew(t *testing.T) {
 	commands := regexp.MustCompile(`reproduce: (go .*)`).FindAllStringSubmatch(out, -1)
 	tried := map[string]bool{}
 	for _, c := range commands {
-		words := words(c[1])
+		words := shellWords(c[1])
 		if tried[words[1]] {
 			continue
 		}

@@ -179,7 +179,7 @@ var (
 func prompted(line string) (p program, args []string, ok bool) {
 	for _, name := range []string{"orrery", "go run ./cmd/orrery"} {
 		if rest, ok := strings.CutPrefix(line, "$ "+name+" "); ok {
-			return program{systems: append(nodes.All, nodes.Local...), name: name}, words(rest), true
+			return program{systems: append(nodes.All, nodes.Local...), name: name}, shellWords(rest), true
 		}
 	}
 	return program{}, nil, false
@@ -239,8 +239,8 @@ func content(t *testing.T, file string) string {
 // madeWith finds the version of Go on which the outputs of a page depend.
 var madeWith = regexp.MustCompile(`made with Go ([0-9.]+[0-9])`)
 
-// words splits a command line at spaces, except in single quotes.
-func words(line string) []string {
+// shellWords splits a command line at spaces, except in single quotes.
+func shellWords(line string) []string {
 	var list []string
 	for i, part := range strings.Split(line, "'") {
 		if i%2 == 1 {

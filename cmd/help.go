@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -170,21 +171,5 @@ func paragraphs(text string) string {
 // wrap breaks a text into lines of at most width characters, and begins all but the first
 // with the indent.
 func wrap(text string, width int, indent string) string {
-	var b strings.Builder
-	left := width
-	for i, word := range strings.Fields(text) {
-		n := len([]rune(word))
-		switch {
-		case i == 0:
-		case n+1 > left:
-			b.WriteString("\n" + indent)
-			left = width
-		default:
-			b.WriteByte(' ')
-			left--
-		}
-		b.WriteString(word)
-		left -= n
-	}
-	return b.String()
+	return strings.Join(words.Wrap(text, width), "\n"+indent)
 }

@@ -55,7 +55,7 @@ func TestRenamed(t *testing.T) {
 	for _, name := range []string{"go run .", "go run ./cmd/orrery", "$x/lock"} {
 		p := program{systems: installed.systems, name: name}
 		for _, line := range []string{"run", "rnu", "sweep --help", "explain zebra", "trace echo/calm --why x", "run echo/calm --until 1s"} {
-			text := prints(p, words(line))
+			text := prints(p, shellWords(line))
 			if rest := strings.ReplaceAll(text, name+" ", ""); rest == text || strings.Contains(rest, "orrery ") {
 				t.Errorf("%s %s prints\n%s", name, line, text)
 			}

@@ -3,6 +3,7 @@
 package cmd
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -142,12 +143,11 @@ func saveCauses(c *cobra.Command, s scenarios.Sweep, sum *scenarios.Summary, asJ
 // printShrunk prints how small the run became, and its report.
 func printShrunk(c *cobra.Command, config shrink.Config, r *shrink.Result, asJSON bool, took time.Duration) error {
 	o := scenarios.Options{Seed: r.Scenario.DefaultSeed(), Program: config.Options.Program}
-	run, err := scenarios.NewRun(r.Scenario, o)
+	// An interrupted search also prints its smallest run.
+	report, err := scenarios.Execute(context.WithoutCancel(c.Context()), r.Scenario, o)
 	if err != nil {
 		return err
 	}
-	defer run.Close()
-	report := run.Execute(nil)
 	if c.Context().Err() == nil {
 		if report.Story, err = story.Tell(c.Context(), r.Scenario, o, report); err != nil {
 			return err

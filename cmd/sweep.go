@@ -18,6 +18,7 @@ import (
 
 	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
 	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/seeds"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/story"
 	"github.com/orrery-sim/orrery/sim"
@@ -151,18 +152,8 @@ func (n *count) Set(text string) error {
 	return err
 }
 
-func seedRange(text string) (from, to uint64, err error) {
-	first, last, ok := strings.Cut(text, "-")
-	if !ok {
-		first, last = "1", text
-	}
-	from, e1 := strconv.ParseUint(first, 10, 64)
-	to, e2 := strconv.ParseUint(last, 10, 64)
-	if e1 != nil || e2 != nil || to < from || to-from == math.MaxUint64 {
-		return 0, 0, fmt.Errorf("--seeds %s: expected a range such as 1-1000", text)
-	}
-	return from, to, nil
-}
+// seedRange reads the value of --seeds.
+func seedRange(text string) (from, to uint64, err error) { return seeds.Range("--seeds ", text) }
 
 // printSummary prints what a sweep found. The exit code is that of the worst outcome that
 // was not expected.

@@ -4,6 +4,7 @@ package cmd
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"slices"
@@ -257,12 +258,9 @@ func (t *traced) repeat(op *record.Span) (spans []*record.Span, lines []string) 
 			}
 		})
 	}
-	run, err := scenarios.NewRun(t.scenario, o)
-	if err != nil {
+	if _, err := scenarios.Execute(context.Background(), t.scenario, o); err != nil {
 		return nil, nil // it worked before
 	}
-	defer run.Close()
-	run.Execute(nil)
 	tracer.Finish()
 	return spans, lines
 }

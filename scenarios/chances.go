@@ -3,11 +3,10 @@ package scenarios
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/sim/record"
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // Counted returns the result with its chances to fail, for a Judge that counts them while it judges.
@@ -28,26 +27,13 @@ func chancesText(n int, chance string) string {
 	if n == 0 {
 		return "no " + chance
 	}
-	words := strings.Split(chance, " ")
+	parts := strings.Split(chance, " ")
 	noun := 0
-	for noun+1 < len(words) && !slices.Contains(afterNoun, words[noun+1]) {
+	for noun+1 < len(parts) && !slices.Contains(afterNoun, parts[noun+1]) {
 		noun++
 	}
-	hisses := func(end string) bool { return strings.HasSuffix(words[noun], end) }
-	if n > 1 && slices.ContainsFunc([]string{"s", "sh", "tch", "rch", "x"}, hisses) {
-		words[noun] += "e"
-	}
-	_, words[noun], _ = strings.Cut(record.Count(n, words[noun]), " ")
-	return thousands(n) + " " + strings.Join(words, " ")
-}
-
-// thousands writes a count with commas: 1,204.
-func thousands(n int) string {
-	digits := strconv.Itoa(n)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
+	parts[noun] = words.Noun(n, parts[noun])
+	return words.Grouped(n) + " " + strings.Join(parts, " ")
 }
 
 // weigh adds the chances of a check to its result. Without a chance, ok becomes not tested.

@@ -14,6 +14,7 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/faults/chaosmesh"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // FaultFile is the content of a file with faults.
@@ -81,13 +82,13 @@ const expectedFault = `expected a fault such as "at 5s for 5s: isolate leader"`
 // faults reads a list of faults. YAML takes a line such as "at 5s: crash n1" for a mapping.
 func (r *reader) faults(v *yaml.Node, s *Scenario) {
 	if v.Kind != yaml.SequenceNode {
-		r.fail(v, "%s, expected a list of faults such as \"at 5s for 5s: isolate leader\"", kindName(v))
+		r.fail(v, "%s, expected a list of faults such as \"at 5s for 5s: isolate leader\"", yamlfile.Describe(v))
 		return
 	}
 	for _, item := range v.Content {
 		line, ok := faultLine(item)
 		if !ok {
-			r.fail(item, "%s, %s", kindName(item), expectedFault)
+			r.fail(item, "%s, %s", yamlfile.Describe(item), expectedFault)
 			continue
 		}
 		f, err := faults.Parse(line)
@@ -108,13 +109,13 @@ func (r *reader) faults(v *yaml.Node, s *Scenario) {
 // labels reads a mapping of nodes to their labels, such as n1: {zone: a}.
 func (r *reader) labels(v *yaml.Node, s *Scenario) {
 	if v.Kind != yaml.MappingNode {
-		r.fail(v, "labels is %s, expected a mapping of nodes to labels such as n1: {zone: a}", kindName(v))
+		r.fail(v, "labels is %s, expected a mapping of nodes to labels such as n1: {zone: a}", yamlfile.Describe(v))
 		return
 	}
 	for i := 0; i+1 < len(v.Content); i += 2 {
 		node, list := v.Content[i], v.Content[i+1]
 		if list.Kind != yaml.MappingNode {
-			r.fail(list, "%s, expected labels such as {zone: a}", kindName(list))
+			r.fail(list, "%s, expected labels such as {zone: a}", yamlfile.Describe(list))
 			continue
 		}
 		r.places["labels."+node.Value] = node

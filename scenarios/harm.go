@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -79,7 +80,7 @@ func shareText(part, all int) string {
 	if part < all {
 		percent = min(percent, 99.9)
 	}
-	return fmt.Sprintf("%s of %s (%.3g%%)", thousands(part), thousands(all), percent)
+	return fmt.Sprintf("%s of %s (%.3g%%)", words.Grouped(part), words.Grouped(all), percent)
 }
 
 func (r *Report) failureText() string {
@@ -145,7 +146,7 @@ func (r *Report) writeHarm(b *strings.Builder) {
 		if len(e.Operations) > most {
 			names = record.Count(len(e.Operations), "kind") + " of operations"
 		}
-		errs = append(errs, fmt.Sprintf("%s x %.100q (%s)", thousands(e.Count), e.Error, names))
+		errs = append(errs, fmt.Sprintf("%s x %.100q (%s)", words.Grouped(e.Count), e.Error, names))
 	}
 	if len(r.Errors) > most {
 		errs = append(errs, fmt.Sprintf("... and %d more (--json shows all)", len(r.Errors)-most))

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -84,11 +85,11 @@ func (r *reader) checkFormat(file *yaml.Node) error {
 		return nil
 	}
 	if number, err := strconv.Atoi(v.Value); err != nil || number < 1 {
-		r.fail(v, "format is %s, expected a number such as %d", kindName(v), format.Scenario.Number)
+		r.fail(v, "format is %s, expected a number such as %d", yamlfile.Describe(v), format.Scenario.Number)
 	} else if err := format.Scenario.Check(number); err != nil {
 		r.fail(v, "%v", err)
 	}
-	return r.joined()
+	return r.errs.Joined()
 }
 
 // describer returns the system of whose fields the file has the most, or nil: applications and programs both have users. The

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // lesson reads a lesson about a valid scenario.
@@ -139,7 +141,7 @@ func (r *reader) numbered(v *yaml.Node, measures []Measure) Text {
 // items returns the items of a list, which must not be empty.
 func (r *reader) items(v *yaml.Node, what string) []*yaml.Node {
 	if v.Kind != yaml.SequenceNode || len(v.Content) == 0 {
-		r.fail(v, "%s is %s, expected a list", what, kindName(v))
+		r.fail(v, "%s is %s, expected a list", what, yamlfile.Describe(v))
 		return nil
 	}
 	return v.Content

@@ -136,11 +136,9 @@ func (f futureOf) Run(ctx context.Context, n uint64) (Seed, bool) {
 	o := f.options
 	reseed := faults.Action{Name: "reseed", Amounts: []faults.Amount{{Unit: faults.Event, N: int64(n)}}}
 	o.Faults = append(slices.Clone(o.Faults), faults.Fault{When: faults.When{At: f.at}, Step: reseed})
-	run, err := NewRun(f.scenario, o)
-	if err != nil {
+	report, err := Execute(ctx, f.scenario, o)
+	if report == nil {
 		return Seed{Seed: n, Outcome: sim.Unknown.String(), Reason: err.Error()}, true
 	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
 	return Seed{Seed: n, Outcome: report.Status, Failed: report.Failed(f.fails) || report.Status == f.fails}, ctx.Err() == nil
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // Published compares a scenario with an outage or an experiment that others have described. The scenario is a
@@ -80,7 +82,7 @@ func (r *reader) published(v *yaml.Node, s *Scenario) *Published {
 		"cure":   func(v *yaml.Node) { r.text(v, &p.Cure) },
 		"second": func(v *yaml.Node) {
 			if scan(r, v, &p.Second); p.Second <= 0 {
-				r.fail(v, "%s, expected how long a second of the run stands for, such as 1m", kindName(v))
+				r.fail(v, "%s, expected how long a second of the run stands for, such as 1m", yamlfile.Describe(v))
 			}
 		},
 		"numbers": func(v *yaml.Node) { numbers = v },
@@ -112,7 +114,7 @@ func (r *reader) number(v *yaml.Node, measures []Measure, second time.Duration) 
 		"band":  func(v *yaml.Node) { band = v },
 		"fitted": func(v *yaml.Node) {
 			if n.Fitted = v.Value == "true"; !n.Fitted && v.Value != "false" {
-				r.fail(v, "%s, expected true or false", kindName(v))
+				r.fail(v, "%s, expected true or false", yamlfile.Describe(v))
 			}
 		},
 	})
@@ -123,7 +125,7 @@ func (r *reader) number(v *yaml.Node, measures []Measure, second time.Duration) 
 	n.Value = r.bound(value, value.Value, &n.of)
 	low, high, isRange := strings.Cut(band.Value, "-")
 	if !isRange {
-		r.fail(band, "%s, expected two values with a - between them, such as %[2]s-%[2]s", kindName(band), value.Value)
+		r.fail(band, "%s, expected two values with a - between them, such as %[2]s-%[2]s", yamlfile.Describe(band), value.Value)
 		return n
 	}
 	n.Low, n.High = r.bound(band, low, &n.of), r.bound(band, high, &n.of)

@@ -259,7 +259,7 @@ func (s *Scenario) located(problems []problem) error {
 		return joined(problems)
 	}
 	r.report(problems)
-	return r.joined()
+	return r.errs.Joined()
 }
 
 // CheckNames lists the checks that scenarios of the system can use.

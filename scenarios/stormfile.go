@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // storm reads a storm. It leaves out a storm with errors.
@@ -17,7 +18,7 @@ func (r *reader) storm(v *yaml.Node, s *Scenario) {
 		"budget": func(v *yaml.Node) { r.budget(v, &storm.Budget) },
 		"dense": func(v *yaml.Node) {
 			if storm.Dense = v.Value == "true"; !storm.Dense && v.Value != "false" {
-				r.fail(v, "%s, expected true or false", kindName(v))
+				r.fail(v, "%s, expected true or false", yamlfile.Describe(v))
 			}
 		},
 		"vary":     func(v *yaml.Node) { r.vary(v, s) },
@@ -100,7 +101,7 @@ func span[T int | time.Duration](r *reader, v *yaml.Node, least, most *T) {
 			if _, isTime := any(*least).(time.Duration); isTime {
 				example = "200ms-4s"
 			}
-			r.fail(v, "%s, expected a range such as %s", kindName(v), example)
+			r.fail(v, "%s, expected a range such as %s", yamlfile.Describe(v), example)
 			return
 		}
 	}

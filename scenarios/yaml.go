@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -57,10 +56,10 @@ func parseText(file string, text []byte, find func(name string) (*System, []stri
 		s.Published = r.published(v, s)
 	}
 	if len(r.errs) > 0 && len(s.versionNote()) > 0 {
-		return nil, fmt.Errorf("%w\nhint: Orrery %s wrote this file, and this is Orrery %s: use the newer one", r.joined(), s.Version, record.Version())
+		return nil, fmt.Errorf("%w\nhint: Orrery %s wrote this file, and this is Orrery %s: use the newer one", r.errs.Joined(), s.Version, record.Version())
 	}
 	if len(r.errs) > 0 {
-		return nil, r.joined()
+		return nil, r.errs.Joined()
 	}
 	return s, nil
 }
@@ -90,7 +89,7 @@ func (r *reader) report(problems []problem) {
 	read := slices.Clone(r.errs)
 	for _, p := range problems {
 		n := r.place(p.field)
-		if slices.ContainsFunc(read, func(e placed) bool { return e.line == n.Line && e.column == n.Column }) {
+		if read.Has(n) {
 			continue
 		}
 		if e := new(faults.Error); errors.As(p.err, &e) {
@@ -109,12 +108,6 @@ func hasAny(problems []problem, fields ...string) bool {
 	})
 }
 
-// placed is an error with its place in the file.
-type placed struct {
-	line, column int
-	err          error
-}
-
 // reader converts YAML nodes to a scenario and collects the errors.
 type reader struct {
 	file   string
@@ -122,12 +115,11 @@ type reader struct {
 	places map[string]*yaml.Node // nodes of the fields, such as workload.keys and checks.0, for later errors
 	field  string                // of the scenario, which is read now
 	bad    map[string]bool       // fields with errors
-	errs   []placed
+	errs   yamlfile.Errors
 }
 
 func (r *reader) fail(n *yaml.Node, format string, args ...any) {
-	err := fmt.Errorf("%s:%d:%d: %s", r.file, n.Line, n.Column, fmt.Sprintf(format, args...))
-	r.errs = append(r.errs, placed{n.Line, n.Column, err})
+	r.errs.Add(r.file, n, format, args...)
 	r.bad[r.field] = true
 }
 
@@ -142,47 +134,9 @@ func (r *reader) place(field string) *yaml.Node {
 	return r.places[""]
 }
 
-func (r *reader) joined() error {
-	slices.SortStableFunc(r.errs, func(a, b placed) int {
-		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.column, b.column))
-	})
-	var errs []error
-	for _, e := range r.errs {
-		errs = append(errs, e.err)
-	}
-	return errors.Join(errs...)
-}
-
 // fields calls the function for each key of a mapping. Unknown and repeated keys are errors.
 func (r *reader) fields(n *yaml.Node, what string, known map[string]func(v *yaml.Node)) {
-	if n.Kind != yaml.MappingNode {
-		r.fail(n, "%s is %s, expected a mapping of %s", what, kindName(n), strings.Join(sortedKeys(known), ", "))
-		return
-	}
-	seen := map[string]bool{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key, value := n.Content[i], n.Content[i+1]
-		read := known[key.Value]
-		switch {
-		case read == nil:
-			r.fail(key, "%v", unknown("field of "+what, key.Value, sortedKeys(known)))
-		case seen[key.Value]:
-			r.fail(key, "field %q is given twice", key.Value)
-		default:
-			seen[key.Value] = true
-			read(value)
-		}
-	}
-}
-
-func kindName(n *yaml.Node) string {
-	switch n.Kind {
-	case yaml.MappingNode:
-		return "a mapping"
-	case yaml.SequenceNode:
-		return "a list"
-	}
-	return fmt.Sprintf("%q", n.Value)
+	yamlfile.Fields(n, what, sortedKeys(known), r.fail, func(key, value *yaml.Node) { known[key.Value](value) })
 }
 
 // scenario reads all fields.
@@ -238,7 +192,7 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 		}
 	}
 	if name := r.places["scenario"]; name != nil && !r.bad["scenario"] && !isWord(s.Name) {
-		r.fail(name, "%s, expected a name such as leader-crash", kindName(name))
+		r.fail(name, "%s, expected a name such as leader-crash", yamlfile.Describe(name))
 	}
 	if s.System != nil {
 		s.Nodes = s.System.Nodes
@@ -271,7 +225,7 @@ func (r *reader) system(v *yaml.Node, s *Scenario) {
 	system, names := r.find(name)
 	if s.Described != nil {
 		if system == nil || !contains(system.Fields, s.Described[0].Key.Value) {
-			r.fail(v, "system is %s, but the field %s describes another system: leave out one of them", kindName(v), s.Described[0].Key.Value)
+			r.fail(v, "system is %s, but the field %s describes another system: leave out one of them", yamlfile.Describe(v), s.Described[0].Key.Value)
 		}
 		return
 	}
@@ -288,7 +242,7 @@ func (r *reader) system(v *yaml.Node, s *Scenario) {
 
 func (r *reader) text(v *yaml.Node, into *string) {
 	if v.Kind != yaml.ScalarNode {
-		r.fail(v, "%s, expected a text", kindName(v))
+		r.fail(v, "%s, expected a text", yamlfile.Describe(v))
 		return
 	}
 	*into = v.Value
@@ -296,7 +250,7 @@ func (r *reader) text(v *yaml.Node, into *string) {
 
 func (r *reader) texts(v *yaml.Node, into *[]string) {
 	if v.Kind != yaml.SequenceNode {
-		r.fail(v, "%s, expected a list", kindName(v))
+		r.fail(v, "%s, expected a list", yamlfile.Describe(v))
 		return
 	}
 	for _, item := range v.Content {
@@ -353,7 +307,7 @@ func scan[T scalar](r *reader, v *yaml.Node, into *T) {
 		*p, err = time.ParseDuration(v.Value)
 	}
 	if v.Kind != yaml.ScalarNode || err != nil {
-		r.fail(v, "%s, expected %s", kindName(v), expected)
+		r.fail(v, "%s, expected %s", yamlfile.Describe(v), expected)
 		return
 	}
 	*into = value
@@ -362,7 +316,7 @@ func scan[T scalar](r *reader, v *yaml.Node, into *T) {
 // knobs reads values as texts. The system knows their types.
 func (r *reader) knobs(v *yaml.Node, into Values) {
 	if v.Kind != yaml.MappingNode {
-		r.fail(v, "knobs is %s, expected a mapping of names to values", kindName(v))
+		r.fail(v, "knobs is %s, expected a mapping of names to values", yamlfile.Describe(v))
 		return
 	}
 	for i := 0; i+1 < len(v.Content); i += 2 {
@@ -402,7 +356,7 @@ func (r *reader) workload(v *yaml.Node, w *workload.Spec) {
 // stages reads a list of mappings. A stage without "to" has a constant rate.
 func (r *reader) stages(v *yaml.Node, into *[]workload.Stage) {
 	if v.Kind != yaml.SequenceNode || len(v.Content) == 0 {
-		r.fail(v, "%s, expected a list of stages such as {for: 10s, rate: 100}", kindName(v))
+		r.fail(v, "%s, expected a list of stages such as {for: 10s, rate: 100}", yamlfile.Describe(v))
 		return
 	}
 	for i, item := range v.Content {
@@ -432,7 +386,7 @@ func (r *reader) link(v *yaml.Node, l *sim.Link) {
 		return func(v *yaml.Node) {
 			scan(r, v, p)
 			if !(*p >= 0 && *p <= 1) {
-				r.fail(v, "%s, expected a probability from 0 to 1", kindName(v))
+				r.fail(v, "%s, expected a probability from 0 to 1", yamlfile.Describe(v))
 			}
 		}
 	}
@@ -446,7 +400,7 @@ func (r *reader) link(v *yaml.Node, l *sim.Link) {
 		},
 		"bandwidth": func(v *yaml.Node) {
 			if scan(r, v, &l.Bandwidth); l.Bandwidth < 0 {
-				r.fail(v, "%s, expected bytes per second", kindName(v))
+				r.fail(v, "%s, expected bytes per second", yamlfile.Describe(v))
 			}
 		},
 		"loss":      chance(&l.Loss),
@@ -463,5 +417,5 @@ func (r *reader) status(v *yaml.Node, into *sim.Status) {
 			return
 		}
 	}
-	r.fail(v, "%s, expected one of ok, violated, unknown, stuck, crashed", kindName(v))
+	r.fail(v, "%s, expected one of ok, violated, unknown, stuck, crashed", yamlfile.Describe(v))
 }

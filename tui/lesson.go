@@ -78,12 +78,11 @@ func (m *Model) reveal(s *scenarios.Scenario, answers []int) {
 		m.next = m.after(s)
 	}
 	m.Background(func(ctx context.Context) func() {
-		run, err := scenarios.NewRun(s, o) // the run on display keeps too little of its operations
-		if err != nil {
+		report, err := scenarios.Execute(ctx, s, o) // the run on display keeps too little of its operations
+		if report == nil {
 			return func() { m.Fail(err) }
 		}
-		defer run.Close()
-		shown := q.Judge(run.Execute(func() bool { return ctx.Err() != nil }))
+		shown := q.Judge(report)
 		return func() {
 			text := answer + shown.Answer + "\n\n" + shown.Why
 			if q.Published != "" {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"errors"
 
 	"github.com/orrery-sim/orrery/scenarios"
@@ -27,12 +28,10 @@ func (r Request) answer(systems scenarios.Catalog, send func(part any)) (any, er
 		if err != nil {
 			return nil, err
 		}
-		run, err := scenarios.NewRun(s, o)
+		report, err := scenarios.Execute(context.Background(), s, o)
 		if err != nil {
 			return nil, err
 		}
-		defer run.Close()
-		report := run.Execute(nil)
 		return scenarios.Seed{Seed: o.Seed, Outcome: report.Status, Failed: !report.AsExpected(), Reason: report.Reason}, nil
 	case r.Compare != nil:
 		return r.Compare.run(systems, send)

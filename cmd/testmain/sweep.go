@@ -4,16 +4,15 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/internal/search/testflags"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 	"github.com/orrery-sim/orrery/scenarios/story"
@@ -42,10 +41,10 @@ func Sweep(t *testing.T, s scenarios.Sweep) *scenarios.Summary {
 	} else if err := tested(s, sum); err != nil {
 		t.Error(err)
 	}
-	if flagValue("sim.shrink") == "true" && sum.Failed > 0 {
+	if *testflags.Shrink && sum.Failed > 0 {
 		t.Log(saveSmallest(t.Context(), s.Scenario, o))
 	}
-	if flagValue("sim.play") == "true" {
+	if *testflags.Play {
 		script := &play.Script{Scenario: s.Scenario, Seed: o.Seed, Knobs: o.Knobs, Mutant: o.Mutant}
 		if err := open(script, 0); err != nil {
 			t.Error(err)
@@ -54,29 +53,14 @@ func Sweep(t *testing.T, s scenarios.Sweep) *scenarios.Summary {
 	return sum
 }
 
-func flagValue(name string) string { return flag.Lookup(name).Value.String() }
-
-func seedsOfFlags(s *scenarios.Sweep) error {
-	text := flagValue("sim.seeds")
-	flag.Visit(func(f *flag.Flag) {
-		if f.Name == "sim.seed" {
-			text = f.Value.String() + "-" + f.Value.String()
-		}
-	})
-	if text == "" {
-		return nil
+func seedsOfFlags(s *scenarios.Sweep) (err error) {
+	switch {
+	case testflags.HasSeed():
+		s.From, s.To = *testflags.Seed, *testflags.Seed
+	case *testflags.Seeds != "":
+		s.From, s.To, err = testflags.Range(*testflags.Seeds)
 	}
-	first, last, isRange := strings.Cut(text, "-")
-	if !isRange {
-		first, last = "1", text
-	}
-	from, badFirst := strconv.ParseUint(first, 10, 64)
-	to, badLast := strconv.ParseUint(last, 10, 64)
-	if badFirst != nil || badLast != nil {
-		return fmt.Errorf("-sim.seeds=%s: expected a number or a range, such as 100 or 50-99", text)
-	}
-	s.From, s.To = from, to
-	return nil
+	return err
 }
 
 // tested returns an error if a sweep without a failure shows too little.
@@ -106,12 +90,11 @@ func failure(t *testing.T, s scenarios.Sweep, seed scenarios.Seed) string {
 }
 
 func tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options) (string, error) {
-	run, err := scenarios.NewRun(s, o)
+	report, err := scenarios.Execute(ctx, s, o)
 	if err != nil {
 		return "", err
 	}
-	defer run.Close()
-	told, err := story.Tell(ctx, s, o, run.Execute(nil))
+	told, err := story.Tell(ctx, s, o, report)
 	if told == nil {
 		return "", err
 	}

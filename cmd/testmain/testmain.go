@@ -115,12 +115,10 @@ func shrinkCase(c *simtest.Case) error {
 	if err != nil {
 		return err
 	}
-	run, err := scenarios.NewRun(r.Scenario, scenarios.Options{Seed: r.Scenario.DefaultSeed()})
+	report, err := scenarios.Execute(context.Background(), r.Scenario, scenarios.Options{Seed: r.Scenario.DefaultSeed()})
 	if err != nil {
 		return err
 	}
-	defer run.Close()
-	report := run.Execute(nil)
 	fmt.Printf("%d faults, reduced to %d in %d runs:\n%s%s\nreproduce: %s\n",
 		len(c.Faults), len(r.Scenario.Faults), r.Runs, r.Scenario.Faults, report.Reason, report.Command)
 	return nil

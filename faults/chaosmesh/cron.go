@@ -6,6 +6,8 @@ import (
 
 	"github.com/robfig/cron/v3"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // cronParser has the options of StandardCronParser in Chaos Mesh's api/v1alpha1/schedule_types.go.
@@ -40,7 +42,7 @@ func (r *reader) recurrences(v *yaml.Node, policy concurrency) []recurrence {
 	}
 	rule, err := cronParser.Parse("CRON_TZ=UTC " + strings.TrimSpace(text)) // not the zone of this machine
 	if err != nil {
-		r.fail(v, "%s, expected %s: %v", kindName(v), expected, err)
+		r.fail(v, "%s, expected %s: %v", yamlfile.Describe(v), expected, err)
 		return nil
 	}
 	if every, ok := rule.(cron.ConstantDelaySchedule); ok && policy.deadline > 0 && policy.deadline < every.Delay {
@@ -50,7 +52,7 @@ func (r *reader) recurrences(v *yaml.Node, policy concurrency) []recurrence {
 	times, waited := starts(rule, policy)
 	switch {
 	case len(times) == 0:
-		r.fail(v, "%s never comes, expected a day that exists", kindName(v))
+		r.fail(v, "%s never comes, expected a day that exists", yamlfile.Describe(v))
 		return nil
 	case policy.length == forever:
 		r.note(v, "the experiment has no duration: it begins once and does not end")

@@ -1,7 +1,6 @@
 package chaosmesh
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // fields has the function that reads each field of a mapping.
@@ -28,34 +28,16 @@ func (f fields) names() []string {
 
 // mapping reads a mapping. Errors call it by a name such as "a selector".
 func (r *reader) mapping(n *yaml.Node, name string, known fields) {
-	if n.Kind != yaml.MappingNode {
-		r.fail(n, "%s is %s, expected a mapping of %s", name, kindName(n), strings.Join(known.names(), ", "))
-		return
-	}
-	seen := map[string]bool{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key, value := n.Content[i], n.Content[i+1]
-		read, ok := known[key.Value]
-		switch {
-		case !ok:
-			r.fail(key, "%s has no field %q%s", name, key.Value, nearest(key.Value, known.names()))
-		case seen[key.Value]:
-			r.fail(key, "field %q is given twice", key.Value)
-		case value.Tag == "!!null", value.Kind == yaml.ScalarNode && value.Value == "", value.Kind == yaml.SequenceNode && len(value.Content) == 0:
-			// As if it were absent: the dashboard of Chaos Mesh writes empty fields.
-		default:
-			read(value)
+	yamlfile.Fields(n, name, known.names(), r.fail, func(key, value *yaml.Node) {
+		if !isEmpty(value) {
+			known[key.Value](value)
 		}
-		seen[key.Value] = true
-	}
+	})
 }
 
-// nearest is the end of an error about an unknown word.
-func nearest(word string, known []string) string {
-	if hint := suggest.Hint(word, known); hint != "" {
-		return hint
-	}
-	return ", expected one of " + strings.Join(known, ", ")
+// isEmpty reports whether a field counts as absent: the dashboard of Chaos Mesh writes empty fields.
+func isEmpty(v *yaml.Node) bool {
+	return v.Tag == "!!null" || v.Kind == yaml.ScalarNode && v.Value == "" || v.Kind == yaml.SequenceNode && len(v.Content) == 0
 }
 
 // skip reads a field without any effect.
@@ -81,19 +63,9 @@ func (r *reader) incomplete(n *yaml.Node, format string, args ...any) {
 
 func (r *reader) missing(n *yaml.Node, field string) { r.incomplete(n, "field %q is missing", field) }
 
-func kindName(n *yaml.Node) string {
-	switch n.Kind {
-	case yaml.MappingNode:
-		return "a mapping"
-	case yaml.SequenceNode:
-		return "a list"
-	}
-	return fmt.Sprintf("%q", n.Value)
-}
-
 func (r *reader) scalar(v *yaml.Node, expected string) (string, bool) {
 	if v.Kind != yaml.ScalarNode {
-		r.fail(v, "%s, expected %s", kindName(v), expected)
+		r.fail(v, "%s, expected %s", yamlfile.Describe(v), expected)
 		return "", false
 	}
 	return v.Value, true
@@ -103,7 +75,7 @@ func (r *reader) scalar(v *yaml.Node, expected string) (string, bool) {
 func (r *reader) oneOf(v *yaml.Node, words ...string) string {
 	s, ok := r.scalar(v, "one of "+strings.Join(words, ", "))
 	if ok && !slices.Contains(words, s) {
-		r.fail(v, "%s is not supported%s", kindName(v), nearest(s, words))
+		r.fail(v, "%s is not supported%s", yamlfile.Describe(v), suggest.HintOrAll(s, words))
 		return ""
 	}
 	return s
@@ -112,7 +84,7 @@ func (r *reader) oneOf(v *yaml.Node, words ...string) string {
 // list reads a list of scalars.
 func (r *reader) list(v *yaml.Node) []*yaml.Node {
 	if v.Kind != yaml.SequenceNode {
-		r.fail(v, "%s, expected a list", kindName(v))
+		r.fail(v, "%s, expected a list", yamlfile.Describe(v))
 		return nil
 	}
 	var list []*yaml.Node
@@ -128,12 +100,12 @@ func (r *reader) list(v *yaml.Node) []*yaml.Node {
 // Chaos Mesh does. After an error the amount is 0.
 func (r *reader) amount(v *yaml.Node, unit faults.Unit, word, expected string) faults.Amount {
 	if v.Kind != yaml.ScalarNode {
-		r.fail(v, "%s, expected %s", kindName(v), expected)
+		r.fail(v, "%s, expected %s", yamlfile.Describe(v), expected)
 		return faults.Amount{}
 	}
 	a, err := faults.ParseAmount(unit, word)
 	if err != nil {
-		r.fail(v, "%s, expected %s: %v", kindName(v), expected, err)
+		r.fail(v, "%s, expected %s: %v", yamlfile.Describe(v), expected, err)
 	}
 	return a
 }
@@ -188,7 +160,7 @@ func (r *reader) rate(v *yaml.Node) faults.Amount {
 			return r.amount(v, faults.Rate, strconv.FormatUint(n<<(10*i), 10)+"B/s", expected)
 		}
 	}
-	r.fail(v, "%s, expected %s", kindName(v), expected)
+	r.fail(v, "%s, expected %s", yamlfile.Describe(v), expected)
 	return faults.Amount{}
 }
 

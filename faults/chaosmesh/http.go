@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // http reads an HTTPChaos. The path of a request is its name.
@@ -99,7 +100,7 @@ func (r *reader) changes(n *yaml.Node, name string) (noticed bool) {
 		f["code"] = func(v *yaml.Node) {
 			const firstError = 400
 			if code, err := strconv.Atoi(v.Value); err != nil {
-				r.fail(v, "%s, expected a status such as 503", kindName(v))
+				r.fail(v, "%s, expected a status such as 503", yamlfile.Describe(v))
 			} else if noticed = noticed || code >= firstError; code < firstError {
 				r.note(v, "code %d is ignored: it reports no error", code)
 			}

@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 const (
@@ -136,7 +137,7 @@ const mostWorkers = 8192 // of stress-ng
 func (r *reader) upTo(v *yaml.Node, most int) int {
 	n, err := strconv.Atoi(v.Value)
 	if v.Kind != yaml.ScalarNode || err != nil || n < 0 || n > most {
-		r.fail(v, "%s, expected a number from 0 to %d", kindName(v), most)
+		r.fail(v, "%s, expected a number from 0 to %d", yamlfile.Describe(v), most)
 		return 0
 	}
 	return n

@@ -2,7 +2,6 @@ package chaosmesh
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
@@ -64,14 +64,9 @@ func Read(file string, text []byte) (*Documents, error) {
 		return nil, fmt.Errorf("%s:1:1: the file has no experiment", file)
 	}
 	if len(r.errs) > 0 {
-		slices.SortStableFunc(r.errs, func(a, b placedError) int { return compare(a.line, b.line, a.column, b.column) })
-		var errs []error
-		for _, e := range r.errs {
-			errs = append(errs, e.err)
-		}
-		return nil, textfile.Explain(errors.Join(errs...), file, text)
+		return nil, textfile.Explain(r.errs.Joined(), file, text)
 	}
-	slices.SortStableFunc(r.notes, func(a, b Note) int { return compare(a.Line, b.Line, a.Column, b.Column) })
+	slices.SortStableFunc(r.notes, func(a, b Note) int { return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column)) })
 	if !r.timed {
 		r.skipCalm()
 	}
@@ -106,16 +101,6 @@ func (d *Documents) Duration() time.Duration {
 	return last
 }
 
-func compare(line, line2, column, column2 int) int {
-	return cmp.Or(cmp.Compare(line, line2), cmp.Compare(column, column2))
-}
-
-// placedError is an error and its place in the file.
-type placedError struct {
-	line, column int
-	err          error
-}
-
 // reader collects the faults, notes and errors of a file.
 type reader struct {
 	file   string
@@ -123,7 +108,7 @@ type reader struct {
 	places []string
 	notes  []Note
 	noted  map[string]bool // texts of notes, of which each appears once
-	errs   []placedError
+	errs   yamlfile.Errors
 
 	experiments int  // the number of documents with experiments
 	timed       bool // a document has the annotation orrery/at
@@ -133,8 +118,7 @@ type reader struct {
 }
 
 func (r *reader) fail(n *yaml.Node, format string, args ...any) {
-	err := fmt.Errorf("%s:%d:%d: %s", r.file, n.Line, n.Column, fmt.Sprintf(format, args...))
-	r.errs = append(r.errs, placedError{n.Line, n.Column, err})
+	r.errs.Add(r.file, n, format, args...)
 }
 
 func (r *reader) note(n *yaml.Node, format string, args ...any) {
@@ -198,13 +182,13 @@ func (r *reader) document(n *yaml.Node) {
 		r.note(kind, "the %s is ignored: it is no experiment", kind.Value)
 		return
 	case version.Value != apiVersion:
-		r.fail(version, "%s, expected %s", kindName(version), apiVersion)
+		r.fail(version, "%s, expected %s", yamlfile.Describe(version), apiVersion)
 		return
 	case meaningless[kind.Value] != "":
 		r.fail(kind, "kind %s has no meaning here: %s", kind.Value, meaningless[kind.Value])
 		return
 	case !slices.Contains(documentKinds, kind.Value):
-		r.fail(kind, "kind %s is not supported%s", kindName(kind), nearest(kind.Value, documentKinds))
+		r.fail(kind, "kind %s is not supported%s", yamlfile.Describe(kind), suggest.HintOrAll(kind.Value, documentKinds))
 		return
 	}
 	r.experiments++
@@ -263,7 +247,7 @@ type experiment struct {
 // experiment reads a specification. It returns nil after an error.
 func (r *reader) experiment(kind string, spec *yaml.Node) *experiment {
 	if spec.Kind != yaml.MappingNode {
-		r.fail(spec, "a %s is %s, expected a mapping", kind, kindName(spec))
+		r.fail(spec, "a %s is %s, expected a mapping", kind, yamlfile.Describe(spec))
 		return nil
 	}
 	r.before = len(r.errs)

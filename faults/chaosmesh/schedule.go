@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // forever is later than any time in a fault.
@@ -80,7 +81,7 @@ func (r *reader) schedule(spec *yaml.Node, inTemplate bool) *schedule {
 		r.fail(typ, "type %s has no meaning here: %s", typ.Value, meaningless[typ.Value])
 		return nil
 	case kind != typ.Value:
-		r.fail(typ, "type is %s, but the experiment is %q", kindName(typ), kind)
+		r.fail(typ, "type is %s, but the experiment is %q", yamlfile.Describe(typ), kind)
 		return nil
 	}
 	s := &schedule{rule: rule, job: r.job(kind, body)}

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // scope has the fields that select the nodes of an experiment.
@@ -63,7 +64,7 @@ func (r *reader) term(s *scope, parent *yaml.Node) (t faults.Term) {
 func (r *reader) share(v *yaml.Node) int64 {
 	n, err := strconv.Atoi(v.Value)
 	if v.Kind != yaml.ScalarNode || err != nil || n < 1 || n > 100 {
-		r.fail(v, "%s, expected a whole percentage from 1 to 100", kindName(v))
+		r.fail(v, "%s, expected a whole percentage from 1 to 100", yamlfile.Describe(v))
 		return 0
 	}
 	return int64(n) * hundredPercent.N / 100
@@ -121,7 +122,7 @@ func (r *reader) selector(n *yaml.Node) string {
 // pods reads the names of pods by namespace.
 func (r *reader) pods(n *yaml.Node) (names []string) {
 	if n.Kind != yaml.MappingNode {
-		r.fail(n, "pods is %s, expected names by namespace, such as {default: [n1, n2]}", kindName(n))
+		r.fail(n, "pods is %s, expected names by namespace, such as {default: [n1, n2]}", yamlfile.Describe(n))
 		return nil
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
@@ -179,7 +180,7 @@ func (s *sets) intersect(at *yaml.Node, labels []string) {
 // pairs calls a function for each name and value of a mapping.
 func (s *sets) pairs(n *yaml.Node, use func(key *yaml.Node, value string)) {
 	if n.Kind != yaml.MappingNode {
-		s.r.fail(n, "%s, expected names and values such as {app: raft}", kindName(n))
+		s.r.fail(n, "%s, expected names and values such as {app: raft}", yamlfile.Describe(n))
 		return
 	}
 	for i := 0; i+1 < len(n.Content); i += 2 {
@@ -210,7 +211,7 @@ func (s *sets) fields(n *yaml.Node) {
 
 func (s *sets) expressions(n *yaml.Node) {
 	if n.Kind != yaml.SequenceNode {
-		s.r.fail(n, "expressionSelectors is %s, expected a list", kindName(n))
+		s.r.fail(n, "expressionSelectors is %s, expected a list", yamlfile.Describe(n))
 		return
 	}
 	for _, item := range n.Content {

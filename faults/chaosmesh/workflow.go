@@ -5,6 +5,9 @@ import (
 	"time"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/suggest"
+	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
 // template is a step of a Workflow.
@@ -37,7 +40,7 @@ func (r *reader) workflow(spec *yaml.Node, begin time.Duration) (end time.Durati
 		"entry": func(v *yaml.Node) { entry = v },
 		"templates": func(v *yaml.Node) {
 			if v.Kind != yaml.SequenceNode {
-				r.fail(v, "templates is %s, expected a list", kindName(v))
+				r.fail(v, "templates is %s, expected a list", yamlfile.Describe(v))
 				return
 			}
 			for _, item := range v.Content {
@@ -102,7 +105,7 @@ func (r *reader) template(n *yaml.Node) *template {
 // branches reads the targets of conditionalBranches.
 func (r *reader) branches(n *yaml.Node) (targets []*yaml.Node) {
 	if n.Kind != yaml.SequenceNode {
-		r.fail(n, "conditionalBranches is %s, expected a list", kindName(n))
+		r.fail(n, "conditionalBranches is %s, expected a list", yamlfile.Describe(n))
 		return nil
 	}
 	for _, item := range n.Content {
@@ -120,7 +123,7 @@ func (w *workflow) run(name *yaml.Node, at, end time.Duration) time.Duration {
 	w.steps++
 	switch {
 	case i < 0:
-		r.fail(name, "there is no template %q%s", name.Value, nearest(name.Value, w.names()))
+		r.fail(name, "there is no template %q%s", name.Value, suggest.HintOrAll(name.Value, w.names()))
 		return at
 	case slices.Contains(w.stack, name.Value):
 		r.fail(name, "template %q contains itself", name.Value)

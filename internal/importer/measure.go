@@ -2,6 +2,7 @@ package importer
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -79,12 +80,11 @@ func (t *traced) simulate(system *scenarios.System, load traces.Recording) ([]ch
 	if err != nil {
 		return nil, err
 	}
-	run, err := scenarios.NewRun(s, scenarios.Options{Seed: 1})
+	report, err := scenarios.Execute(context.Background(), s, scenarios.Options{Seed: 1})
 	if err != nil {
 		return nil, err
 	}
-	defer run.Close()
-	return run.Execute(nil).History().Ops, nil
+	return report.History().Ops, nil
 }
 
 func rateOf(e traces.Entry) (sum float64) {

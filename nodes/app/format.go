@@ -87,7 +87,7 @@ func (r *reader) pairs(n *yaml.Node, what string, f func(key, value *yaml.Node))
 		r.fail(n, "%s, expected a mapping", what)
 		return
 	}
-	yamlfile.Pairs(n, f, func(key *yaml.Node) { r.fail(key, "%s is given twice", key.Value) })
+	yamlfile.Pairs(n, r.fail, f)
 }
 
 // read reads an application. The fields are users, defaults and services.

@@ -333,12 +333,7 @@ func repeat(sc *scenarios.Scenario, plain *scenarios.Report) error {
 }
 
 func execute(sc *scenarios.Scenario, o scenarios.Options) (*scenarios.Report, error) {
-	r, err := scenarios.NewRun(sc, o)
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	return r.Execute(nil), nil
+	return scenarios.Execute(context.Background(), sc, o)
 }
 
 // nonsense is a message that no system knows.

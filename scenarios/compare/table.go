@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -349,7 +350,7 @@ func (t *Table) WriteText(out io.Writer, width int) error {
 	}
 	b.WriteString(", " + t.seeds() + "\n")
 	if t.Summary != "" {
-		b.WriteString("\n" + strings.Join(wrap(t.Summary, width), "\n") + "\n")
+		b.WriteString("\n" + strings.Join(words.Wrap(t.Summary, width), "\n") + "\n")
 	}
 	for next := 0; next < len(t.Columns); {
 		var lines []string
@@ -375,7 +376,7 @@ func (t *Table) WriteText(out io.Writer, width int) error {
 		if i == 0 {
 			b.WriteByte('\n')
 		}
-		lines := wrap(n.Help, width-names-2)
+		lines := words.Wrap(n.Help, width-names-2)
 		fmt.Fprintf(&b, "%-*s  %s\n", names, n.Name, strings.Join(lines, "\n"+strings.Repeat(" ", names+2)))
 	}
 	for i, c := range t.Columns {
@@ -402,21 +403,4 @@ func (t *Table) seeds() string {
 		return fmt.Sprintf("seed %d", t.From)
 	}
 	return fmt.Sprintf("seeds %d-%d", t.From, t.To)
-}
-
-// wrap breaks a text into lines of at most width characters.
-func wrap(text string, width int) []string {
-	lines := []string{""}
-	for word := range strings.FieldsSeq(text) {
-		last := &lines[len(lines)-1]
-		switch {
-		case *last == "":
-			*last = word
-		case utf8.RuneCountInString(*last)+1+utf8.RuneCountInString(word) > width:
-			lines = append(lines, word)
-		default:
-			*last += " " + word
-		}
-	}
-	return lines
 }

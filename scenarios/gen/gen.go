@@ -212,12 +212,11 @@ func Workload(kinds ...string) *rapid.Generator[workload.Spec] {
 // Holds runs the scenario. If it does not end as expected, the property fails with the faults
 // and the command that repeats the run.
 func Holds(t *rapid.T, s *scenarios.Scenario, o scenarios.Options) {
-	run, err := scenarios.NewRun(s, o)
+	report, err := scenarios.Execute(t.Context(), s, o)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
-	defer run.Close()
-	if report := run.Execute(nil); !report.AsExpected() {
+	if !report.AsExpected() {
 		lines := "  " + strings.ReplaceAll(strings.TrimSpace(o.Faults.String()), "\n", "\n  ")
 		t.Fatalf("%s\nwith the faults\n%s\nreproduce: %s", escape.Text(report.Reason), lines, report.Command)
 	}

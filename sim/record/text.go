@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -166,15 +167,7 @@ func Plural(n int, noun string) string {
 }
 
 // Count returns a number with its noun: "0 entries", "1 entry", "2 entries".
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	if stem, ok := strings.CutSuffix(noun, "y"); ok && !strings.ContainsAny(stem[len(stem)-1:], "aeiou") {
-		noun = stem + "ie"
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
+func Count(n int, noun string) string { return words.Count(n, noun) }
 
 // Duration returns a duration with three digits, such as "4.95ms".
 func Duration(d time.Duration) string {

@@ -68,7 +68,7 @@ func (r *reader) part(name string, v reflect.Value, depth int) Part {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if f := v.Field(i); !f.IsZero() || v.NumField() <= small && (f.CanInt() || f.CanUint()) {
-				p.Parts = append(p.Parts, r.part(words(v.Type().Field(i).Name), f, depth-1))
+				p.Parts = append(p.Parts, r.part(spaced(v.Type().Field(i).Name), f, depth-1))
 			}
 		}
 		p.join("{", "}")
@@ -104,8 +104,8 @@ func (p *Part) join(begin, end string) {
 	p.Text = b.String()
 }
 
-// words turns the name of a field into words: "RejectHint" becomes "reject hint".
-func words(name string) string {
+// spaced turns the name of a field into words: "RejectHint" becomes "reject hint".
+func spaced(name string) string {
 	var b strings.Builder
 	before := 'A'
 	for _, r := range name {

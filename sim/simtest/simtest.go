@@ -59,18 +59,19 @@ import (
 	"testing"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/search/testflags"
 )
 
 var (
-	oneSeed   = flag.Uint64("sim.seed", 0, "run this seed only")
-	seedRange = flag.String("sim.seeds", "", "run seeds 1 to N, or A-B (default 100, or 10 with -short)")
+	oneSeed   = testflags.Seed
+	seedRange = testflags.Seeds
 	within    = flag.Duration("sim.within", 0, "start seeds of each test for this time, such as 60s")
 	shard     = flag.String("sim.shard", "", "run a part of the seeds: 2/8 is the second eighth")
 	sweeping  = flag.Bool("sim.sweep", false, "report progress, and do not stop after three failures")
 	trace     = flag.Bool("sim.trace", false, "print every event of the simulation")
 	given     = flag.String("sim.faults", "", "replace the faults of storms by these, separated by semicolons")
-	shrinking = flag.Bool("sim.shrink", false, "reduce the faults of a failing seed to those that matter")
-	playing   = flag.Bool("sim.play", false, "open the seed in the player")
+	shrinking = testflags.Shrink
+	playing   = testflags.Play
 )
 
 // Run runs body once for each seed, several seeds at a time. So body must create
@@ -137,14 +138,12 @@ func parseSeeds(one uint64, span, shard string, short bool) (seeds, error) {
 		s.last = 10
 	}
 	if span != "" {
-		low, high, isRange := strings.Cut(span, "-")
-		if !isRange {
-			low, high = "1", span
+		first, last, err := testflags.Range(span)
+		if err != nil {
+			return s, err
 		}
-		first, err1 := strconv.ParseUint(low, 10, 64)
-		last, err2 := strconv.ParseUint(high, 10, 64)
-		if err1 != nil || err2 != nil || first == 0 || last < first {
-			return s, fmt.Errorf("-sim.seeds=%s: expected a number of seeds such as 1000, or a range such as 1001-2000", span)
+		if first == 0 { // -sim.seed=0 could not repeat it
+			return s, fmt.Errorf("-sim.seeds=%s: expected a range that begins at 1 or later", span)
 		}
 		s.first, s.last = first, last
 	}

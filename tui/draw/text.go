@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // Seconds renders a virtual time for a sentence, to the millisecond at most: 5s, 6.42s.
@@ -30,4 +30,4 @@ func Clock(d time.Duration) string {
 }
 
 // Thousands renders a number so that one sees how large it is: 340,000.
-func Thousands(n uint64) string { return digits.Grouped(n) }
+func Thousands(n uint64) string { return words.Grouped(n) }

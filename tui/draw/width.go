@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"github.com/mattn/go-runewidth"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
 )
 
 // widths counts columns as terminals do whose language is English, wherever this one
@@ -86,40 +88,7 @@ func Pad(text string, width int) string {
 func Wrap(text string, width int) []string {
 	var lines []string
 	for paragraph := range strings.SplitSeq(text, "\n") {
-		lines = append(lines, wrapLine(paragraph, max(width, 2))...)
+		lines = append(lines, words.Fit(paragraph, max(width, 2), Width)...)
 	}
 	return lines
-}
-
-func wrapLine(text string, width int) []string {
-	var lines []string
-	line, columns := "", 0
-	for _, word := range strings.Fields(text) {
-		w := Width(word)
-		if line != "" && columns+1+w > width {
-			lines, line, columns = append(lines, line), "", 0
-		}
-		if line != "" {
-			line, columns = line+" ", columns+1
-		}
-		for columns+w > width { // only at the start of a line
-			head := prefix(word, width)
-			lines = append(lines, head)
-			word = word[len(head):]
-			w = Width(word)
-		}
-		line, columns = line+word, columns+w
-	}
-	return append(lines, line)
-}
-
-// prefix returns the longest beginning of a text that is not wider than the limit.
-func prefix(text string, width int) string {
-	w := 0
-	for i, r := range text {
-		if w += runeWidth(known(r)); w > width {
-			return text[:i]
-		}
-	}
-	return text
 }

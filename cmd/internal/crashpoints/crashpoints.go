@@ -57,12 +57,6 @@ func New(ctx context.Context, scenario *scenarios.Scenario, o scenarios.Options,
 // Try repeats the run with one power loss.
 func (s *Search) Try(ctx context.Context, p points.Point) (*scenarios.Report, error) {
 	o := s.options
-	o.Faults, o.Context = append(slices.Clone(o.Faults), p.Fault), ctx
-	run, err := scenarios.NewRun(s.scenario, o)
-	if err != nil {
-		return nil, err
-	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
-	return report, ctx.Err()
+	o.Faults = append(slices.Clone(o.Faults), p.Fault)
+	return scenarios.Execute(ctx, s.scenario, o)
 }

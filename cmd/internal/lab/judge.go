@@ -125,13 +125,7 @@ func (j *Judge) options(s *scenarios.Scenario) scenarios.Options {
 }
 
 func (j *Judge) run(ctx context.Context, s *scenarios.Scenario) (*scenarios.Report, error) {
-	run, err := scenarios.NewRun(s, j.options(s))
-	if err != nil {
-		return nil, err
-	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
-	return report, ctx.Err()
+	return scenarios.Execute(ctx, s, j.options(s))
 }
 
 // safetyChecks judge the answers. Runs that fail only others are not shrunk, because their objectives need the whole run.

@@ -150,16 +150,11 @@ func (s Search) try(ctx context.Context, e experiment, usual *usual) (*Risk, err
 func (s Search) execute(ctx context.Context, schedule faults.Schedule, observe func(*scenarios.Run)) (*scenarios.Report, error) {
 	o := s.Options
 	o.Faults, o.Observe = slices.Concat(o.Faults, schedule), observe
-	run, err := scenarios.NewRun(s.Scenario, o)
-	if err != nil {
-		return nil, err
-	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
+	report, err := scenarios.Execute(ctx, s.Scenario, o)
 	if ctx.Err() != nil {
 		return nil, nil
 	}
-	return report, nil
+	return report, err
 }
 
 // verdict returns the outcome of a run without the check progress. An application that does not recover is a risk,

@@ -37,6 +37,14 @@ func Hint(name string, known []string) string {
 	return ""
 }
 
+// HintOrAll is like [Hint], but lists all known names if none is close.
+func HintOrAll(name string, known []string) string {
+	if hint := Hint(name, known); hint != "" {
+		return hint
+	}
+	return ", expected one of " + strings.Join(known, ", ")
+}
+
 // Typo is like [Nearest] for a list that may lack right names, so it allows only a slip: another case, and one edit,
 // or two in a long name. In a short name, another letter makes another word, as in Get and Set.
 func Typo(name string, known []string) string {

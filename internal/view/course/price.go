@@ -43,7 +43,7 @@ func (c *Course) showPrice(ctx context.Context, v *View, ch *chapter) error {
 		v.Table[0] = append(v.Table[0], column.Label)
 		means := make([]scenarios.Measure, len(p.Rows))
 		for seed := range uint64(priceSeeds) {
-			report, err := execute(ctx, s, scenarios.Options{Seed: seed + 1, Knobs: column.Knobs})
+			report, err := scenarios.Execute(ctx, s, scenarios.Options{Seed: seed + 1, Knobs: column.Knobs})
 			if err != nil {
 				return err
 			}

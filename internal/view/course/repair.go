@@ -101,7 +101,7 @@ func (c *Course) trySeeds(
 		unfinished := *v
 		unfinished.Seeds = slices.Clone(v.Seeds)
 		partial(&unfinished)
-		report, err := execute(ctx, s, scenarios.Options{Seed: uint64(i + 1), Knobs: knobs})
+		report, err := scenarios.Execute(ctx, s, scenarios.Options{Seed: uint64(i + 1), Knobs: knobs})
 		if err != nil {
 			return nil, err
 		}
@@ -113,14 +113,4 @@ func (c *Course) trySeeds(
 		}
 	}
 	return failed, nil
-}
-
-func execute(ctx context.Context, s *scenarios.Scenario, o scenarios.Options) (*scenarios.Report, error) {
-	run, err := scenarios.NewRun(s, o)
-	if err != nil {
-		return nil, err
-	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
-	return report, ctx.Err()
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -33,7 +33,7 @@ func (s *Scene) Headline(report *scenarios.Report) string {
 	if report != nil && report.Outcome() != sim.OK {
 		wrong = slices.Insert(wrong, 0, verdict(report))
 	}
-	none := fmt.Sprintf("None of %s requests failed.", digits.Grouped(total.Calls))
+	none := fmt.Sprintf("None of %s requests failed.", words.Grouped(total.Calls))
 	switch {
 	case tellsErrors:
 		return strings.Join(append(wrong, s.failures()), " ")
@@ -68,7 +68,7 @@ func (s *Scene) FailedShare() string {
 func (s *Scene) failures() string {
 	var all tally
 	s.sum(s.subjects[Users], s.intervals, &all)
-	text := fmt.Sprintf("%s of %s requests failed", s.FailedShare(), digits.Grouped(all.calls))
+	text := fmt.Sprintf("%s of %s requests failed", s.FailedShare(), words.Grouped(all.calls))
 	if why := all.commonest(); 2*why.count > all.errors && why.text != "failed" && why.text != "unknown" {
 		how := "most"
 		if why.count == all.errors {
@@ -83,7 +83,7 @@ func (s *Scene) failures() string {
 	if len(s.Services) > 0 {
 		longest := slices.MaxFunc(s.Services, func(a, b Service) int { return cmp.Compare(a.Total.Queue, b.Total.Queue) })
 		if longest.Total.Queue >= longQueue {
-			text += fmt.Sprintf(". The longest queue is at %s: %s", longest.Name, digits.Grouped(longest.Total.Queue))
+			text += fmt.Sprintf(". The longest queue is at %s: %s", longest.Name, words.Grouped(longest.Total.Queue))
 		}
 	}
 	return text + "."

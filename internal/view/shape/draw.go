@@ -3,7 +3,7 @@ package shape
 import (
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )
 
@@ -124,13 +124,13 @@ func (s *sheet) flowSome(left, top, columns, rows int, names []string) bool {
 	}
 	names = slices.Clone(names)
 	slices.SortStableFunc(names, func(a, b string) int { return min(len(s.trouble(b)), 1) - min(len(s.trouble(a)), 1) })
-	counter := 2 + len(digits.Grouped(len(names)))
+	counter := 2 + len(words.Grouped(len(names)))
 	shown := len(names)
 	for shown > 0 && (columns-counter <= sign+1 || flowRows(columns-counter, names[:shown]) > rows) {
 		shown--
 	}
 	s.flow(left, top, columns-counter, rows, names[:shown])
-	s.note(left+max(columns-counter+1, 0), top+rows-1, min(counter-1, columns), "+"+digits.Grouped(len(names)-shown), Soft)
+	s.note(left+max(columns-counter+1, 0), top+rows-1, min(counter-1, columns), "+"+words.Grouped(len(names)-shown), Soft)
 	return false
 }
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )
 
@@ -36,7 +36,7 @@ func (s *sheet) groups(groups picture.Groups) {
 				s.marks, s.keys = nil, nil
 				rows := s.boxes(groups[:shown], 0, 0, s.Columns, narrowest, d)
 				if shown < len(groups) {
-					s.text(0, rows, s.Columns, digits.Grouped(len(groups)-shown)+" more need a larger window", Soft)
+					s.text(0, rows, s.Columns, words.Grouped(len(groups)-shown)+" more need a larger window", Soft)
 					rows++
 				}
 				if rows <= s.Rows {
@@ -176,7 +176,7 @@ func (s *sheet) member(m picture.Member, x, y, columns int) {
 func (s *sheet) swatch(m picture.Member, x, y, columns int) {
 	bar := Mark{Kind: Bar, X: x, Y: y, W: columns, Tone: series(max(m.Version-1, 0)), Fill: Solid}
 	if m.Version > 0 {
-		version := "v" + digits.Grouped(m.Version)
+		version := "v" + words.Grouped(m.Version)
 		if width(version) < columns {
 			bar.Text = version
 		} else if m.Version%2 == 0 { // two versions in a row differ by more than their colours

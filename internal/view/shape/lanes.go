@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -73,7 +73,7 @@ func (t *Transaction) title() string {
 	first, last := t.steps[0], t.steps[len(t.steps)-1]
 	name := "One transaction"
 	if len(t.operations) > 1 {
-		name = digits.Grouped(len(t.operations)) + " transactions"
+		name = words.Grouped(len(t.operations)) + " transactions"
 	}
 	return fmt.Sprintf("%s at %.3fs, for %s", name, first.at.Seconds(), record.Duration(last.at-first.at))
 }

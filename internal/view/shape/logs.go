@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )
 
@@ -37,11 +37,11 @@ func (s *sheet) logs(logs picture.Logs) {
 		y = s.log(l, g, y) + gap
 	}
 	if hidden > 0 {
-		s.text(0, y-gap, s.Columns, digits.Grouped(hidden)+" more need a larger window", Soft)
+		s.text(0, y-gap, s.Columns, words.Grouped(hidden)+" more need a larger window", Soft)
 		y += g.pitch
 	}
 	if g.scale > 1 {
-		s.explain(Text, Strong, "", digits.Grouped(g.scale)+" entries a cell")
+		s.explain(Text, Strong, "", words.Grouped(g.scale)+" entries a cell")
 	}
 	s.centre(y - gap - g.pitch + 1)
 }
@@ -168,10 +168,10 @@ func (s *sheet) log(l picture.Log, g logGrid, y int) int {
 	end, leader := logEnd(l), leaderOf(l)
 	if l.Name != "" {
 		x := s.text(0, y, s.Columns, l.Name, Strong)
-		s.note(x+2, y, s.Columns, "up to entry "+digits.Grouped(end), Soft)
+		s.note(x+2, y, s.Columns, "up to entry "+words.Grouped(end), Soft)
 		y += g.pitch
 	} else {
-		s.explain(Text, "", "", "up to entry "+digits.Grouped(end))
+		s.explain(Text, "", "", "up to entry "+words.Grouped(end))
 	}
 	// The last cell ends with the newest entry, unless the log is short.
 	first := end - min(end, uint64(g.cells)*g.scale)
@@ -240,7 +240,7 @@ func (s *sheet) entry(c picture.Copy, terms []uint64, good, lacks, entry uint64)
 		m.Tone = Soft
 	}
 	if len(terms) > 1 {
-		m.Text = digits.Grouped(term)
+		m.Text = words.Grouped(term)
 		s.explain(Text, "", "", "numbers are terms")
 	}
 	return m
@@ -275,9 +275,9 @@ func (s *sheet) entries(g logGrid, y int, first, end uint64, look func(from, to 
 func (s *sheet) copyNote(c picture.Copy, good, lacks uint64) (string, Tone) {
 	wrong := s.trouble(c.Node)
 	if c.Last > good {
-		wrong = join(wrong, digits.Grouped(c.Last-good)+" diverged")
+		wrong = join(wrong, words.Grouped(c.Last-good)+" diverged")
 	} else if lacks > 0 {
-		wrong = join(wrong, digits.Grouped(lacks)+" behind")
+		wrong = join(wrong, words.Grouped(lacks)+" behind")
 	}
 	if wrong != "" {
 		return join(wrong, c.Note), Warn
@@ -297,7 +297,7 @@ func (s *sheet) reader(r picture.Reader, g logGrid, y int, first, committed uint
 	lag, note, tone := committed-at, s.trouble(r.Node), Soft
 	s.add(Mark{Kind: Arrow, X: g.left, Y: y, W: column(at), Align: Right, Step: g.step})
 	if lag > 0 {
-		note = join(note, digits.Grouped(lag)+" behind")
+		note = join(note, words.Grouped(lag)+" behind")
 	}
 	if lag >= lagging || s.trouble(r.Node) != "" {
 		tone = Warn

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -92,7 +92,7 @@ func (m *Moment) apart(side, other []string) bool {
 func few(names []string) string {
 	const most = 4
 	if len(names) > most {
-		return strings.Join(names[:most-1], " ") + " and " + digits.Grouped(len(names)-most+1) + " more"
+		return strings.Join(names[:most-1], " ") + " and " + words.Grouped(len(names)-most+1) + " more"
 	}
 	return strings.Join(names, " ")
 }

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )
 
@@ -49,7 +49,7 @@ func (s *sheet) placement(p picture.Placement) {
 		}
 	}
 	if hidden > 0 {
-		s.text(left, top+rows-1, s.Columns, digits.Grouped(hidden)+" more need a larger window", Soft)
+		s.text(left, top+rows-1, s.Columns, words.Grouped(hidden)+" more need a larger window", Soft)
 	}
 }
 

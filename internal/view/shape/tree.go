@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/scenarios/picture"
 )
 
@@ -57,7 +57,7 @@ func (s *sheet) tree(t picture.Tree) {
 			left := max(min(end, s.Columns)-needs, min(g.x(br.blocks[len(br.blocks)-1])+1, s.Columns-needs), 0)
 			s.flowSome(left, top, s.Columns-left, rows, br.nodes)
 		} else if len(br.blocks) > 1 && !slices.ContainsFunc(s.marks, func(m Mark) bool { return m.Y == y && m.X >= end }) {
-			s.note(end+1, y, s.Columns, digits.Grouped(len(br.blocks))+" dropped", Warn)
+			s.note(end+1, y, s.Columns, words.Grouped(len(br.blocks))+" dropped", Warn)
 		}
 	}
 	s.centre(height)
@@ -110,7 +110,7 @@ func (s *sheet) block(b *block, x, y, step int) {
 	if b.Followed {
 		s.add(Mark{Kind: Outline, X: x, Y: y, W: m.W})
 		s.pin(x, y, m.W)
-	} else if count := digits.Grouped(b.Items); b.Items > 0 && s.wide() && width(count) < m.W {
+	} else if count := words.Grouped(b.Items); b.Items > 0 && s.wide() && width(count) < m.W {
 		m.Text = count
 		s.explain(Text, "", "", "numbers are items in a block")
 	}

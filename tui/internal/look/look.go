@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/base/digits"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -24,7 +24,7 @@ func Count(n int) string {
 	if n == 0 {
 		return None
 	}
-	return digits.Grouped(n)
+	return words.Grouped(n)
 }
 
 // Rate renders a number per second, without its unit.

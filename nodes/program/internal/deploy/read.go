@@ -366,27 +366,26 @@ func (r *Reader) list(n *yaml.Node, field, example string) []*yaml.Node {
 
 // entries calls a function for each entry of a mapping, which must have some.
 func (r *Reader) entries(n *yaml.Node, field, example string, read func(key, value *yaml.Node)) {
+	if r.isMapping(n, field, example) {
+		yamlfile.Pairs(n, r.Fail, read)
+	}
+}
+
+// isMapping reports whether a node is a mapping with entries. Anything else is an error.
+func (r *Reader) isMapping(n *yaml.Node, field, example string) bool {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
 		r.Fail(n, "%s: expected a mapping, such as %s", field, example)
-		return
+		return false
 	}
-	yamlfile.Pairs(n, read, func(key *yaml.Node) { r.Fail(key, "%s is given twice", key.Value) })
+	return true
 }
 
 // Fields returns the fields of a mapping by their names. Others than the known ones are errors.
 func (r *Reader) Fields(n *yaml.Node, what string, known ...string) map[string]*yaml.Node {
 	fields := map[string]*yaml.Node{}
-	r.entries(n, what, "{"+known[0]+": ...}", func(key, value *yaml.Node) {
-		if slices.Contains(known, key.Value) {
-			fields[key.Value] = value
-			return
-		}
-		hint := suggest.Hint(key.Value, known)
-		if hint == "" {
-			hint = ", expected one of " + strings.Join(known, ", ")
-		}
-		r.Fail(key, "unknown field of %s %q%s", what, key.Value, hint)
-	})
+	if r.isMapping(n, what, "{"+known[0]+": ...}") {
+		yamlfile.Fields(n, what, known, r.Fail, func(key, value *yaml.Node) { fields[key.Value] = value })
+	}
 	return fields
 }
 
