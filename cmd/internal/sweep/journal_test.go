@@ -136,7 +136,7 @@ func FuzzJournal(f *testing.F) {
 }
 
 func TestStoredJournal(t *testing.T) {
-	journal, err := ReadJournal("../../../internal/dev/release/testdata/stored/35ea562/journal.jsonl")
+	journal, err := ReadJournal("../../../internal/dev/release/testdata/stored/0.2/journal.jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}

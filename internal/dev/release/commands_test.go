@@ -8,7 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	_ "github.com/orrery-sim/orrery/cmd/testmain"  // for its flags
+	_ "github.com/orrery-sim/orrery/cmd/testmain" // for its flags
+	"github.com/orrery-sim/orrery/faults"
 	_ "github.com/orrery-sim/orrery/nodes/systest" // for its flags
 )
 
@@ -70,6 +71,12 @@ func catalog() []string {
 			add("do", command.Name)
 		}
 	}
+	for _, entry := range faults.Catalog {
+		lines = append(lines, "fault "+entry.Example)
+	}
+	for _, name := range faults.FamilyNames() {
+		lines = append(lines, "family "+name)
+	}
 	return lines
 }
 
@@ -91,10 +98,10 @@ var printJSON = []string{
 	"sweep echo/restarts --seeds 4 --mutant unsynced --workers 1",
 }
 
-// jsonKeys returns a line for each key that commands print with --json, and the type of its value.
-func jsonKeys(t *testing.T) []string {
+// printedKeys returns a line for each key that commands print with --json, and the type of its value.
+func printedKeys(t *testing.T) []string {
 	var lines []string
-	folders := strings.NewReplacer("STORED", filepath.Join("testdata", "stored", "35ea562"), "DIR", t.TempDir())
+	folders := strings.NewReplacer("STORED", filepath.Join("testdata", "stored", "0.2"), "DIR", t.TempDir())
 	for _, line := range printJSON {
 		args := strings.Fields(line + " --json")
 		for i := range args {

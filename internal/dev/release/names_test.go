@@ -3,13 +3,9 @@ package release
 import (
 	"fmt"
 	"go/ast"
-	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"io"
-	"os"
-	"os/exec"
 	"reflect"
 	"slices"
 	"strings"
@@ -17,20 +13,13 @@ import (
 )
 
 // exportedNames returns a line for each exported name of the packages that other modules can import.
-func exportedNames(t *testing.T) []string {
-	c := exec.Command("go", "list", "-export", "-f", "{{.ImportPath}}\t{{.Name}}\t{{.Dir}}\t{{.Export}}", "./...")
-	c.Dir = root
+func exportedNames(t *testing.T, code *compiled) []string {
 	var lines []string
-	for line := range strings.Lines(execute(t, c).expect(0)) {
-		fields := strings.Split(strings.TrimRight(line, "\r\n"), "\t")
-		path, name, dir, compiled := fields[0], fields[1], fields[2], fields[3]
-		if name == "main" || strings.Contains(path+"/", "/internal/") {
+	for path, p := range code.packages {
+		if p.Name == "main" || !strings.HasPrefix(path, module+"/") || strings.Contains(path+"/", "/internal/") {
 			continue
 		}
-		_, err := os.ReadDir(dir) // so that go test runs this test again when the package changes
-		must(t, err)
-		open := func(string) (io.ReadCloser, error) { return os.Open(compiled) }
-		pkg, err := importer.ForCompiler(token.NewFileSet(), "gc", open).Import(path)
+		pkg, err := code.importer.Import(path)
 		must(t, err)
 		lines = append(lines, namesOf(pkg)...)
 	}
@@ -124,6 +113,9 @@ func (n *names) text(typ types.Type) string {
 	qualifier := func(pkg *types.Package) string {
 		if pkg == n.pkg {
 			return ""
+		}
+		if slices.Contains(strings.Split(pkg.Path(), "/"), "internal") {
+			return "internal" // no other module can write the path, so the package can move
 		}
 		return short(pkg)
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/orrery-sim/orrery/tui/play"
 )
 
-// TestFormerCommandLines expects the hashes that 35ea562 prints.
+// TestFormerCommandLines expects the hashes that 0.2 prints.
 func TestFormerCommandLines(t *testing.T) {
 	orrery(t, "run", "raft/storm", "--fault", "at 19s: crash n6", "--json").expect(0, "34d84c5a1135d184", "uses raft/storm-35ea562")
 	orrery(t, "run", "echo/storm-35ea562", "--mutant", "unsynced", "--json").expect(1, "a170d62fc4c00a38")
@@ -23,7 +23,7 @@ func TestFormerCommandLines(t *testing.T) {
 // TestFormerStorms gives each storm that has become dense a fault on all its former nodes, just before its former end.
 func TestFormerStorms(t *testing.T) {
 	fellBack := 0
-	for line := range strings.Lines(read(t, "testdata/surface/35ea562.txt")) {
+	for line := range strings.Lines(read(t, "testdata/surface/0.2.txt")) {
 		name, isScenario := strings.CutPrefix(strings.TrimSpace(line), "scenario ")
 		if !isScenario {
 			continue
@@ -49,10 +49,10 @@ func TestFormerStorms(t *testing.T) {
 	}
 }
 
-// TestStoredStorms expects the faults that 35ea562 drew for seed 1. A new role or family of faults must not change them.
+// TestStoredStorms expects the faults that 0.2 drew for seed 1. A new role or family of faults must not change them.
 func TestStoredStorms(t *testing.T) {
 	var drawn map[string][]string
-	must(t, json.Unmarshal([]byte(read(t, stored+"35ea562/storms.json")), &drawn))
+	must(t, json.Unmarshal([]byte(read(t, stored+"0.2/storms.json")), &drawn))
 	for name, want := range drawn {
 		s := load(t, name+"-35ea562")
 		var got []string
