@@ -8,7 +8,10 @@
 //
 // [Prepare] builds the data folder once and caches it. Each run gets a copy, which survives crashes of the node.
 //
-// The servers run outside of WebAssembly, so the library first enters a sandbox of the Linux kernel. It leaves them
-// their data folder and, for reading, their installation and the system's libraries. They can neither start programs
-// nor connect, and the kernel kills them when this process ends.
+// The servers run outside of WebAssembly, so the Linux kernel confines them, in three steps:
+//
+//  1. Each process is born in an outer sandbox, in which it writes only to its data folder and connects to nothing. The kernel
+//     kills it when this process ends. This needs neither the library nor the cache, and also holds for initdb.
+//  2. The library enters an inner sandbox, in which a server reads only its installation and starts no program. Then it waits.
+//  3. This process asks the kernel about the server. Only a server in both sandboxes may begin. Any other is killed.
 package installed

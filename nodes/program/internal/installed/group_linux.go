@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 	"unsafe"
@@ -32,14 +31,12 @@ type page struct {
 
 // processes is the group of Linux.
 type processes struct {
-	child
+	*child
 	page     *page
 	memory   []byte
 	folder   int
 	turnEnds int           // a pipe with one byte for each turn
 	watches  map[int32]int // by pid: a descriptor that becomes readable when the process has ended
-	printed  []byte
-	reaped   bool // the leader
 }
 
 const never = time.Duration(math.MaxInt64)
@@ -75,8 +72,10 @@ func (h *linux) start(s *Server, folder string, random uint64) (_ group, err err
 	}
 	defer closeAll(turnEnds.write)
 	g.turnEnds = turnEnds.read
-	env := []string{"ORRERY_READABLE=" + strings.Join(readable(s.program), ":")}
-	if g.child, err = h.spawn(folder, s.program, s.args, env, uintptr(memory), uintptr(turnEnds.write)); err != nil {
+	g.child, err = h.spawn(launch{
+		role: serverRole, folder: folder, program: s.program, args: s.args, files: []uintptr{uintptr(memory), uintptr(turnEnds.write)},
+	})
+	if err != nil {
 		return nil, err
 	}
 	g.page.slots[leader].pid = int32(g.pid)
@@ -197,21 +196,6 @@ func (g *processes) await(pid int32, watch int, limit time.Duration) (ended bool
 	return false, errors.New("a process has waited for a minute in a call that takes no turns")
 }
 
-func (g *processes) hasOutput() bool {
-	size, err := unix.IoctlGetInt(g.output, unix.TIOCINQ)
-	return err == nil && size > 0
-}
-
-// readOutput keeps only the end of what a process prints in one turn.
-func (g *processes) readOutput() {
-	const most = 1 << 20
-	var b [4096]byte
-	if n, err := unix.Read(g.output, b[:]); err == nil {
-		g.printed = append(g.printed, b[:n]...)
-		g.printed = g.printed[max(len(g.printed)-most, 0):]
-	}
-}
-
 func (g *processes) takeOutput() string {
 	end := bytes.LastIndexByte(g.printed, '\n') + 1
 	lines := string(g.printed[:end])
@@ -230,12 +214,7 @@ func cpuTime(pid int32) time.Duration {
 }
 
 func (g *processes) stop() {
-	if !g.reaped { // else the number may belong to another process by now, and the lifeline must do
-		_ = unix.Kill(-g.pid, unix.SIGKILL)
-	}
-	closeAll(g.lifeline, g.output)
-	for errors.As(wait(-g.pid), new(exitError)) {
-	}
+	g.kill()
 	g.release()
 }
 

@@ -1,13 +1,9 @@
 package installed
 
 import (
-	"embed"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"runtime"
 	"time"
 )
 
@@ -17,9 +13,11 @@ type host interface {
 	newFolder(image) (string, error)
 	// restore undoes all changes to a data folder whose server has ended.
 	restore(folder string, content image) error
-	// runAlone runs a program of the installation to its end, with a clock that stands still, and returns its output.
-	// There is no sandbox, so the program must not execute any text of users.
-	runAlone(folder, program string, args ...string) (string, error)
+	// askVersion returns what a server prints for --version. It runs in the server's sandbox, so it fails if a start would.
+	askVersion(program string) (string, error)
+	// runTool runs initdb to its end, with a clock that stands still, and returns its output. The tool may read all files
+	// and start programs, so it must not execute any text of users.
+	runTool(folder, program string, args ...string) (string, error)
 	// start starts a server in its sandbox. It waits for its first turn.
 	start(s *Server, folder string, random uint64) (group, error)
 }
@@ -68,6 +66,9 @@ type socket interface {
 
 var errEndless = errors.New("it does not end its turn")
 
+// errUnconfined means that a program has not proved that it is in its sandbox.
+var errUnconfined = errors.New("it has not entered its sandbox")
+
 // exitError is the end of a program.
 type exitError struct{ status, signal int }
 
@@ -76,65 +77,6 @@ func (e exitError) Error() string {
 		return fmt.Sprintf("signal %d", e.signal)
 	}
 	return fmt.Sprintf("exit status %d", e.status)
-}
-
-//go:embed preload/*.c
-var preload embed.FS
-
-var sources = []string{"turns.c", "sandbox.c"}
-
-func librarySource() (all string) {
-	for _, name := range sources {
-		text, _ := preload.ReadFile("preload/" + name) // it is embedded
-		all += string(text)
-	}
-	return all
-}
-
-// buildLibrary returns the path of the compiled library. It compiles it at the first use.
-func buildLibrary() (string, error) {
-	cache, err := cacheFolder()
-	if err != nil {
-		return "", err
-	}
-	library := filepath.Join(cache, "library-"+digest(librarySource(), runtime.GOARCH)+".so")
-	if _, err := os.Stat(library); err == nil {
-		return library, nil
-	}
-	compiler, err := exec.LookPath("cc")
-	if err != nil {
-		return "", errors.New("there is no C compiler, which Orrery needs once, for a small library\nhint: apt-get install gcc libc6-dev")
-	}
-	work, err := os.MkdirTemp(cache, "build")
-	if err != nil {
-		return "", err
-	}
-	defer remove(work)
-	if err := os.CopyFS(work, preload); err != nil {
-		return "", err
-	}
-	args := append([]string{"-shared", "-fPIC", "-O2", "-Wall", "-Wextra", "-Werror", "-o", "library.so"}, sources...)
-	c := exec.Command(compiler, append(args, "-ldl")...)
-	c.Dir = filepath.Join(work, "preload")
-	if out, err := c.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("%s cannot compile Orrery's library: %s\nhint: it needs glibc and its headers: apt-get install libc6-dev",
-			compiler, describeEnd(string(out), err))
-	}
-	built := filepath.Join(c.Dir, "library.so")
-	if err := os.Chmod(built, 0o755); err != nil { // the servers can belong to another user
-		return "", err
-	}
-	return library, os.Rename(built, library)
-}
-
-// cacheFolder returns the folder for the library and for prepared data.
-func cacheFolder() (string, error) {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return "", fmt.Errorf("no folder for prepared servers: %w", err)
-	}
-	dir = filepath.Join(dir, "orrery", "servers")
-	return dir, os.MkdirAll(dir, 0o700)
 }
 
 // remove removes a temporary file or folder. A failure changes no result, and nobody could act on it.

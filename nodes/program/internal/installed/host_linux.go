@@ -3,7 +3,6 @@ package installed
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -15,7 +14,7 @@ import (
 
 // linux is the only host.
 type linux struct {
-	library *os.File // servers load it through this descriptor, because they may not reach the cache folder
+	library *os.File // see sealed
 	null    *os.File
 	folder  string              // for the data folders of this process
 	user    *syscall.Credential // of the servers; nil is the user of this process
@@ -25,9 +24,8 @@ var thisHost = sync.OnceValues(func() (host, error) {
 	if runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return nil, fmt.Errorf("installed servers need amd64 or arm64, and this is %s", runtime.GOARCH)
 	}
-	if _, _, errno := unix.Syscall(unix.SYS_LANDLOCK_CREATE_RULESET, 0, 0, unix.LANDLOCK_CREATE_RULESET_VERSION); errno != 0 {
-		return nil, fmt.Errorf("this kernel has no Landlock, which keeps the server away from your files: %w\n"+
-			"hint: use Linux 5.13 or later, with landlock in the boot parameter lsm", errno)
+	if _, err := landlockVersion(); err != nil {
+		return nil, err
 	}
 	library, err := buildLibrary()
 	if err != nil {
@@ -38,7 +36,7 @@ var thisHost = sync.OnceValues(func() (host, error) {
 		const nobody = 65534
 		h.user = &syscall.Credential{Uid: nobody, Gid: nobody}
 	}
-	if h.library, err = os.Open(library); err != nil {
+	if h.library, err = sealed(library); err != nil {
 		return nil, err
 	}
 	if h.null, err = os.OpenFile(os.DevNull, os.O_RDWR, 0); err != nil {
@@ -50,6 +48,23 @@ var thisHost = sync.OnceValues(func() (host, error) {
 	}
 	return h, h.makeFolder()
 })
+
+// sealed returns a file in memory that nobody can change. Servers load the library from it, so they get the bytes that were checked.
+// Also, their user may not reach the cache folder, or its mount may forbid executable files.
+func sealed(content []byte) (*os.File, error) {
+	fd, err := unix.MemfdCreate("orrery-library", unix.MFD_CLOEXEC|unix.MFD_ALLOW_SEALING)
+	if err != nil {
+		return nil, fmt.Errorf("cannot make a file in memory: %w", err)
+	}
+	f := os.NewFile(uintptr(fd), "library")
+	if _, err = f.Write(content); err == nil {
+		_, err = unix.FcntlInt(f.Fd(), unix.F_ADD_SEALS, unix.F_SEAL_WRITE|unix.F_SEAL_GROW|unix.F_SEAL_SHRINK|unix.F_SEAL_SEAL)
+	}
+	if err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, nil
+}
 
 const folderPrefix = "orrery-servers-"
 
@@ -109,67 +124,6 @@ func removeAbandoned(parent string) {
 		}
 		closeAll(fd)
 	}
-}
-
-// child is a program with the library, in a process group of its own.
-type child struct {
-	pid      int
-	output   int // a pipe
-	lifeline int // when it closes, the kernel kills the group
-}
-
-// spawn passes the descriptors in the order that preload/turns.c expects.
-func (h *linux) spawn(folder, program string, args, env []string, more ...uintptr) (child, error) {
-	output, err := newPipe()
-	if err != nil {
-		return child{}, err
-	}
-	lifeline, err := newPipe()
-	if err != nil {
-		closeAll(output.read, output.write)
-		return child{}, err
-	}
-	defer closeAll(output.write, lifeline.read)
-	files := []uintptr{h.null.Fd(), uintptr(output.write), uintptr(output.write), h.library.Fd(), uintptr(lifeline.read)}
-	pid, err := syscall.ForkExec(program, args, &syscall.ProcAttr{
-		Dir: folder, Env: append(env, "LD_PRELOAD=/proc/self/fd/3", "TZ=UTC"), Files: append(files, more...),
-		Sys: &syscall.SysProcAttr{Setsid: true, Credential: h.user},
-	})
-	if err != nil {
-		closeAll(output.read, lifeline.write)
-		return child{}, fmt.Errorf("cannot start %s in %s: %w", program, folder, err)
-	}
-	return child{pid, output.read, lifeline.write}, nil
-}
-
-// wait waits for a process, or for any process of the group -pid. The error is an exitError, even for status 0.
-func wait(pid int) error {
-	for {
-		var status unix.WaitStatus
-		switch _, err := unix.Wait4(pid, &status, 0, nil); {
-		case errors.Is(err, unix.EINTR):
-		case err != nil:
-			return err
-		case status.Signaled():
-			return exitError{signal: int(status.Signal())}
-		default:
-			return exitError{status: status.ExitStatus()}
-		}
-	}
-}
-
-func (h *linux) runAlone(folder, program string, args ...string) (string, error) {
-	c, err := h.spawn(folder, program, append([]string{program}, args...), []string{"PATH=/usr/bin:/bin"})
-	if err != nil {
-		return "", err
-	}
-	defer closeAll(c.lifeline)
-	output := os.NewFile(uintptr(c.output), "output")
-	text, readErr := io.ReadAll(output)
-	if err := wait(c.pid); !errors.Is(err, exitError{}) {
-		readErr = err
-	}
-	return string(text), errors.Join(readErr, output.Close())
 }
 
 type pipe struct{ read, write int }

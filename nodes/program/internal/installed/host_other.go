@@ -8,6 +8,6 @@ import (
 )
 
 func thisHost() (host, error) {
-	return nil, fmt.Errorf("installed servers need Linux, and this is %s\n"+
-		"hint: run Orrery in a Linux container that has Go, gcc and the servers", runtime.GOOS)
+	return nil, fmt.Errorf("installed servers need the sandbox of Linux, and this is %s\n"+
+		"hint: run Orrery in a Linux container or virtual machine that has Go, gcc and the servers", runtime.GOOS)
 }

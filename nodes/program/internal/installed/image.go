@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 )
 
 // image is the content of a data folder. Each folder stands before its files.
@@ -51,28 +50,22 @@ func (m image) with(name, text string) image {
 
 // cachedImage returns the image with a digest from the user's cache folder. It builds one that is missing or damaged.
 func cachedImage(digest string, build func() (image, error)) (image, error) {
-	cache, err := cacheFolder()
+	packed, err := cached("data-"+digest, func() ([]byte, error) {
+		content, err := build()
+		if err != nil {
+			return nil, err
+		}
+		var packed bytes.Buffer
+		err = content.pack(&packed)
+		return packed.Bytes(), err
+	})
 	if err != nil {
 		return nil, err
 	}
-	path := filepath.Join(cache, digest+".tar.gz")
-	if content, err := loadImage(path); err == nil {
-		_ = os.Chtimes(path, time.Time{}, time.Now()) // at worst, it leaves the cache too early
-		return content, nil
-	}
-	content, err := build()
-	if err != nil {
-		return nil, err
-	}
-	trimCache(cache)
-	return content, content.store(path)
+	return unpack(packed)
 }
 
-func loadImage(path string) (content image, err error) {
-	packed, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
+func unpack(packed []byte) (content image, err error) {
 	unpacked, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
 		return nil, err
@@ -98,19 +91,6 @@ func loadImage(path string) (content image, err error) {
 	}
 }
 
-// store writes the file in one step, because other processes may read it.
-func (m image) store(path string) error {
-	temporary, err := os.CreateTemp(filepath.Dir(path), "new")
-	if err != nil {
-		return err
-	}
-	defer remove(temporary.Name())
-	if err := errors.Join(m.pack(temporary), temporary.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temporary.Name(), path)
-}
-
 func (m image) pack(to io.Writer) error {
 	packed, err := gzip.NewWriterLevel(to, gzip.BestSpeed)
 	if err != nil {
@@ -130,20 +110,4 @@ func (m image) pack(to io.Writer) error {
 		}
 	}
 	return errors.Join(archive.Close(), packed.Close())
-}
-
-// trimCache keeps the images that were used last. One takes about 5 MB.
-func trimCache(cache string) {
-	const most = 30
-	paths, _ := filepath.Glob(filepath.Join(cache, "*.tar.gz"))
-	used := map[string]time.Time{}
-	for _, path := range paths {
-		if info, err := os.Stat(path); err == nil {
-			used[path] = info.ModTime()
-		}
-	}
-	slices.SortFunc(paths, func(a, b string) int { return used[b].Compare(used[a]) })
-	for _, path := range paths[min(len(paths), most):] {
-		remove(path)
-	}
 }

@@ -2,7 +2,6 @@ package installed
 
 import (
 	"crypto/md5"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -118,10 +117,11 @@ func (s *Server) initdb() (image, error) {
 		return nil, err
 	}
 	defer remove(folder)
-	out, err := s.host.runAlone(folder, filepath.Join(filepath.Dir(s.program), "initdb"), "--pgdata=/proc/self/cwd",
+	program := filepath.Join(filepath.Dir(s.program), "initdb")
+	out, err := s.host.runTool(folder, program, "--pgdata=/proc/self/cwd",
 		"--username="+s.Spec.User, "--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--wal-segsize=1", "--no-sync")
 	if err != nil {
-		return nil, errors.New("initdb has failed: " + describeEnd(out, err))
+		return nil, fmt.Errorf("%s has failed: %s", program, describeEnd(out, err))
 	}
 	return readImage(folder)
 }

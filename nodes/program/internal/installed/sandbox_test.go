@@ -255,10 +255,11 @@ func TestMissingThings(t *testing.T) {
 		t.Fatal(err)
 	}
 	failure := func(_ string, err error) string { return fmt.Sprint(err) }
+	_, noCompiler := buildLibrary()
 	for want, got := range map[string]string{
 		"PostgreSQL is not installed\nhint: apt-get install postgresql": failure(find(postgres)),
 		"Redis is not installed\nhint: apt-get install redis-server":    failure(find(redis)),
-		"there is no C compiler": failure(buildLibrary()),
+		"there is no C compiler": fmt.Sprint(noCompiler),
 		"cannot take turns":      failure(readBuild(script)),
 	} {
 		if !strings.Contains(got, want) {

@@ -2,6 +2,7 @@ package installed
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"regexp"
 	"runtime"
@@ -167,7 +168,10 @@ const revision = "1"
 var versionForm = regexp.MustCompile(`(?:\) |v=)(\d+[.\d]*)`)
 
 func (s *Server) readVersion() error {
-	out, err := s.host.runAlone("/", s.program, "--version")
+	out, err := s.host.askVersion(s.program)
+	if errors.Is(err, errUnconfined) {
+		return err
+	}
 	m := versionForm.FindStringSubmatch(out)
 	if err != nil || m == nil {
 		return fmt.Errorf("%s does not tell its version: %s\n"+

@@ -1,9 +1,8 @@
-// The sandbox of an installed server. The kernel enforces it, so it also holds for a superuser of the database.
-// Landlock limits files, see landlock(7). A seccomp filter forbids programs and connections, see seccomp(2).
+// The inner sandbox of an installed server. The process is born in the outer one, see sandbox_linux.go, which must still let it
+// start its program and load any library. Landlock limits files, see landlock(7). A filter limits system calls, see seccomp(2).
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stddef.h>
@@ -13,17 +12,8 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-
-#if defined(__x86_64__)
-#define ARCHITECTURE AUDIT_ARCH_X86_64
-#elif defined(__aarch64__)
-#define ARCHITECTURE AUDIT_ARCH_AARCH64
-#else
-#error "the sandbox knows only amd64 and arm64"
-#endif
 
 // From linux/landlock.h, whose older versions lack some of them.
 enum { CREATE_RULESET = 444, ADD_RULE, RESTRICT_SELF };
@@ -72,35 +62,17 @@ static void limit_files(const char *readable) {
 #define ALLOW BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
 #define FORBID(call) SKIP_IF(SYS_##call, 0, 1), REFUSE
 
-// limit_calls also forbids the changes of files that Landlock does not see.
+// limit_calls keeps the server to its program and to its process group. The outer filter refuses other architectures.
 static void limit_calls(void) {
-	enum { X32_CALLS = 0x40000000, SOCKET_TYPE = 0xf };
-	struct sock_filter filter[] = {
-		LOAD(arch), SKIP_IF(ARCHITECTURE, 1, 0), REFUSE,
-		LOAD(nr), BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, X32_CALLS, 0, 1), REFUSE,
-		FORBID(execve), FORBID(execveat), FORBID(connect), FORBID(socketpair), FORBID(io_uring_setup),
-		FORBID(ptrace), FORBID(process_vm_readv), FORBID(process_vm_writev), FORBID(kill), FORBID(setsid), FORBID(setpgid),
-		FORBID(fchmodat), FORBID(fchownat), FORBID(shmget), FORBID(semget), FORBID(msgget),
-#ifdef SYS_chmod
-		FORBID(chmod), FORBID(chown), FORBID(lchown),
-#endif
-		// The only sockets are Unix streams. Without connect, they can only listen.
-		SKIP_IF(SYS_socket, 1, 0), ALLOW,
-		LOAD(args[0]), SKIP_IF(AF_UNIX, 1, 0), REFUSE,
-		LOAD(args[1]), BPF_STMT(BPF_ALU | BPF_AND | BPF_K, SOCKET_TYPE), SKIP_IF(SOCK_STREAM, 1, 0), REFUSE,
-		ALLOW,
-	};
+	struct sock_filter filter[] = {LOAD(nr), FORBID(execve), FORBID(execveat), FORBID(setsid), FORBID(setpgid), ALLOW};
 	struct sock_fprog program = {sizeof filter / sizeof *filter, filter};
 	require(prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0, "seccomp");
 }
 
 __attribute__((visibility("hidden"))) void orrery_sandbox(const char *readable) {
 	enum { FILES = 1024 }; // the same on all machines, because the servers derive settings from it
-	errno = EPERM;
-	require(geteuid() != 0, "the server would run as root");
 	require(setrlimit(RLIMIT_NOFILE, &(struct rlimit){FILES, FILES}) == 0, "the limit of open files");
 	require(setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0}) == 0, "the limit of core files");
-	require(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0, "no_new_privs");
 	limit_files(readable);
-	limit_calls();
+	limit_calls(); // last, because the kernel shows a filter to Orrery, but not the rules of Landlock
 }

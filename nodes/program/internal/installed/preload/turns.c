@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <linux/futex.h>
 #include <poll.h>
+#include <pwd.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdint.h>
@@ -33,7 +34,7 @@
 #define REAL(f) ({ static typeof(f) *real; if (!real) real = dlsym(RTLD_NEXT, #f); real; })
 
 // The descriptors that the server inherits.
-enum { LIBRARY = 3, LIFELINE, PAGE, TURN_ENDS };
+enum { LIBRARY = 3, LIFELINE, ADMISSION, PAGE, TURN_ENDS };
 
 // The same as the types slot and page in group_linux.go.
 struct slot {
@@ -104,16 +105,29 @@ static void tie_to_orrery(void) {
 	if (fcntl(LIFELINE, F_SETFL, O_ASYNC | O_NONBLOCK) || read(LIFELINE, &b, 1) == 0) _exit(1);
 }
 
+// await_admission lets Orrery inspect this process before its program begins. The other side is child_linux.go.
+static void await_admission(void) {
+	char b;
+	if (write(ADMISSION, "", 1) != 1 || read(ADMISSION, &b, 1) != 1) _exit(1);
+	close(ADMISSION);
+}
+
 __attribute__((constructor)) static void start(void) {
-	const char *readable = getenv("ORRERY_READABLE");
+	const char *role = getenv("ORRERY_ROLE"), *readable = getenv("ORRERY_READABLE");
 	tie_to_orrery();
 	has_virtual_time = 1;
-	if (!readable) return;
+	if (!role) return; // initdb has started this process
+	int serves = !strcmp(role, "server");
+	unsetenv("ORRERY_ROLE");
+	if (readable) {
+		close(LIBRARY);
+		orrery_sandbox(readable);
+	}
+	await_admission();
+	if (!serves) return;
 	page = mmap(NULL, sizeof *page, PROT_READ | PROT_WRITE, MAP_SHARED, PAGE, 0);
 	if (page == MAP_FAILED) _exit(1);
 	close(PAGE);
-	close(LIBRARY);
-	orrery_sandbox(readable);
 	self = page->slots;
 	takes_turns = 1;
 	await_turn();
@@ -337,11 +351,18 @@ pid_t waitpid(pid_t number, int *status, int options) {
 	}
 }
 
-// The sandbox forbids the next four in any case. Here they fail before a process starts, or do nothing.
+// The sandbox forbids the next three in any case. Here they fail before a process starts, or do nothing.
 
 FILE *popen(const char *command, const char *mode) { return takes_turns ? (errno = EPERM, NULL) : REAL(popen)(command, mode); }
 int system(const char *command) { return takes_turns ? (errno = EPERM, -1) : REAL(system)(command); }
-int chmod(const char *name, mode_t mode) { return takes_turns ? 0 : REAL(chmod)(name, mode); }
+int chmod(const char *name UNUSED, mode_t mode UNUSED) { return 0; }
+
+// initdb needs the name of its user. The sandbox would not let it ask a directory service, and containers often have none.
+struct passwd *getpwuid(uid_t user) {
+	static struct passwd entry = {.pw_name = "orrery", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = ""};
+	entry.pw_uid = user;
+	return &entry;
+}
 
 // A superuser can write a library into the data folder. Only those of the installation may be loaded.
 void *dlopen(const char *name, int flags) {
