@@ -39,7 +39,7 @@ var disagreements = map[string]string{
 // TestIsolationCases compares our verdicts with those of Elle, AWDIT and dbcop, and the numbers with
 // those in the chapter. It reads the cases from JSON lines with the fields of isolationCase.
 func TestIsolationCases(t *testing.T) {
-	const name, chapter = "ORRERY_ISOLATION_CASES", "../docs/guides/check-your-system.md"
+	const name, chapter = "ORRERY_ISOLATION_CASES", "../docs/project/accuracy.md"
 	text, err := os.ReadFile(chapter)
 	if err != nil {
 		t.Fatal(err)

@@ -70,7 +70,7 @@
 //     reordered.
 //   - Streams: [Proc.Dial] and [Port.Accept] open a [Conn], which keeps messages in order. Calls and
 //     streams use TCP as on Linux: lost messages are sent again, and a restarted node resets old
-//     connections. The page docs/concepts/compared-with-linux.md shows measurements.
+//     connections. The page docs/project/accuracy.md shows measurements.
 //   - Ports: an address is the name of a node, or "node:port" for a port opened by [Proc.Listen].
 //   - Disk: [Proc.Open] returns a [File]. Only [File.Sync] makes data durable. The seed decides
 //     how much of the other data survives a crash.

@@ -49,7 +49,7 @@ var physics = []struct {
 // TestPhysics compares the kernel with Linux. With -v it prints the table, and with -update it writes it
 // into the chapter.
 func TestPhysics(t *testing.T) {
-	const chapter, begin, end = "../docs/concepts/compared-with-linux.md", "|---|---|---|---|\n", "\n\n"
+	const chapter, begin, end = "../docs/project/accuracy.md", "|---|---|---|---|\n", "\n\n"
 	table := ""
 	for _, row := range physics {
 		got := row.measure(t)

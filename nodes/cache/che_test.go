@@ -105,12 +105,12 @@ func TestCheApproximation(t *testing.T) {
 	}
 }
 
-// chapterShows checks that the chapter on caching has this table row.
+// chapterShows checks that the page on accuracy has this table row.
 func chapterShows(t *testing.T, format string, args ...any) {
 	t.Helper()
-	chapter, err := os.ReadFile("../../docs/failures/cache.md")
+	chapter, err := os.ReadFile("../../docs/project/accuracy.md")
 	if row := fmt.Sprintf(format, args...); err != nil || !strings.Contains(string(chapter), row+"\n") {
-		t.Errorf("docs/failures/cache.md does not have the row %s (%v)", row, err)
+		t.Errorf("docs/project/accuracy.md does not have the row %s (%v)", row, err)
 	}
 }
 

@@ -175,7 +175,7 @@ func shown(t *testing.T, property func(t *rapid.T)) string {
 	return r.said.String()
 }
 
-// TestShrinks lets rapid shrink a schedule that shows a mutant. docs/guides/shrinking.md has the
+// TestShrinks lets rapid shrink a schedule that shows a mutant. docs/guides/property-tests.md has the
 // output.
 func TestShrinks(t *testing.T) {
 	count, err := scenarios.Catalog{echo.System}.Load("testdata/count.yaml")
@@ -199,7 +199,7 @@ func TestShrinks(t *testing.T) {
 	got := shown(t, property)
 	golden.Check(t, got, "testdata/shrinks.txt")
 
-	chapter, err := os.ReadFile("../../docs/guides/shrinking.md")
+	chapter, err := os.ReadFile("../../docs/guides/property-tests.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,7 +211,7 @@ func TestShrinks(t *testing.T) {
 	code, _, _ = strings.Cut(code, "\t// (the property ends)")
 	for _, text := range []string{got, strings.ReplaceAll(code, "\n\t", "\n")[1:]} {
 		if !strings.Contains(string(chapter), text) {
-			t.Errorf("docs/guides/shrinking.md does not show:\n%s", text)
+			t.Errorf("docs/guides/property-tests.md does not show:\n%s", text)
 		}
 	}
 }

@@ -103,7 +103,7 @@ func TestChapter(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it compiles a test")
 	}
-	const chapter = "../../docs/start/your-own-code.md"
+	const chapter = "../../docs/guides/simulate-code.md"
 	text, err := os.ReadFile(chapter)
 	if err != nil {
 		t.Fatal(err)

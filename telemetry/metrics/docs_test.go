@@ -25,12 +25,12 @@ func TestList(t *testing.T) {
 	for _, f := range metrics.Catalog {
 		fmt.Fprintf(&table, "| `%s` | %s | %s | %s | %s |\n", strings.Join(f.Samples(), "`, `"), f.Type, f.Unit, strings.Join(f.Labels, ", "), f.Help)
 	}
-	text, err := os.ReadFile(docs + "guides/metrics.md")
+	text, err := os.ReadFile(docs + "reference/telemetry.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(text), "\n"+table.String()+"\n") {
-		t.Errorf("the list in docs/guides/metrics.md should be:\n%s", table.String())
+		t.Errorf("the list in docs/reference/telemetry.md should be:\n%s", table.String())
 	}
 }
 

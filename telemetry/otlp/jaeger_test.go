@@ -19,12 +19,12 @@ import (
 )
 
 // TestJaeger sends a run to a real Jaeger and queries services, operations, dependencies and a
-// trace. Set ORRERY_JAEGER to the path of a Jaeger 2 binary, see docs/guides/traces.md. Its ports
+// trace. Set ORRERY_JAEGER to the path of a Jaeger 2 binary, see docs/guides/export-traces.md. Its ports
 // must be free.
 func TestJaeger(t *testing.T) {
 	binary := os.Getenv("ORRERY_JAEGER")
 	if binary == "" {
-		t.Skip("set ORRERY_JAEGER to the path of a Jaeger binary, see docs/guides/traces.md")
+		t.Skip("set ORRERY_JAEGER to the path of a Jaeger binary, see docs/guides/export-traces.md")
 	}
 	jaeger := exec.CommandContext(t.Context(), binary)
 	if err := jaeger.Start(); err != nil {

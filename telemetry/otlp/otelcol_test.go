@@ -27,7 +27,7 @@ func otelcol(t *testing.T, to string) string {
 	t.Helper()
 	binary, err := exec.LookPath("otelcol")
 	if err != nil {
-		t.Skip("there is no otelcol here, see docs/guides/traces.md")
+		t.Skip("there is no otelcol here, see docs/guides/export-traces.md")
 	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

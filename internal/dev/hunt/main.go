@@ -5,7 +5,7 @@
 //	go run ./internal/dev/hunt [flags] [SYSTEM | SYSTEM/MUTANT]...
 //
 // It prints the table of docs/project/track-record.md, a row at a time. Without arguments it measures all systems.
-// With -shrink it measures the shrinker, for docs/guides/shrinking.md.
+// With -shrink it measures the shrinker, for docs/project/track-record.md.
 package main
 
 import (

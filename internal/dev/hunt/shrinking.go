@@ -14,7 +14,7 @@ import (
 	"github.com/orrery-sim/orrery/scenarios/shrink"
 )
 
-// writeShrunk shrinks the first failure of each mutant, and prints the table of docs/guides/shrinking.md.
+// writeShrunk shrinks the first failure of each mutant, and prints the table of docs/project/track-record.md.
 func (h hunter) writeShrunk(out io.Writer, names []string) error {
 	const fewFaults = 6
 	list, err := targets(names)
