@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/orrery-sim/orrery/cmd/internal/reference"
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
@@ -20,10 +21,11 @@ func (p program) explainCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain [TERM]",
 		Short: "explain a system, scenario, fault, check, or any term",
-		Long: `Explain a system, scenario, fault, check, knob, mutant, workload, model, or field of a scenario file.
-For any other term, list the scenarios that show it. Without a term, list everything that has an explanation.`,
+		Long: `Explain a word of the glossary, or a system, scenario, fault, check, knob, mutant, workload, model, or field
+of a scenario file. For any other term, list the scenarios that show it. Without a term, list everything that has an explanation.`,
 		Example: p.examples(
-			example{"explain raft", "what a system promises and survives"},
+			example{"explain dense", "what a word means"},
+			example{"explain raft", "what a system guarantees and survives"},
 			example{"explain isolate", "what a fault does"},
 			example{"explain scenario", "the fields of a scenario file"},
 			example{"explain thundering herd", "scenarios that show it"},
@@ -56,21 +58,37 @@ func (p program) terms() []string {
 	return slices.Compact(names)
 }
 
-// explain writes all help texts about a term, and lists the scenarios that show it.
+// explain writes the definition of a term, all other help texts about it, and the scenarios that show it.
 func (p program) explain(b *strings.Builder, term string) error {
 	topics := p.topics()
 	if term == "" {
 		p.writeTopics(b, topics)
 		return nil
 	}
+	word, isWord := reference.Define(term)
+	isTopic := slices.ContainsFunc(topics, func(t topic) bool { return strings.EqualFold(t.name, term) })
+	if isWord && (!isTopic || strings.EqualFold(word.Name, term)) { // a topic such as faults has a heading of its own
+		fmt.Fprintf(b, "%s\nThe manual says more: docs/%s\n", wrap(word.Name+": "+word.Meaning, screenWidth(), ""), word.Page)
+	}
+	return p.explainName(b, topics, term)
+}
+
+// explainName adds all help texts about the things with a name. It is an error if b is still empty then.
+func (p program) explainName(b *strings.Builder, topics []topic, term string) error {
+	start := b.Len()
 	if s, err := p.systems.Load(term); err == nil {
+		separate(b)
 		p.explainScenario(b, s)
 		return nil
 	}
 	for _, t := range topics {
 		if strings.EqualFold(t.name, term) {
+			separate(b)
 			writeTopic(b, &t)
 			return nil
+		}
+		if t.name == glossary {
+			continue // explain has written the definition
 		}
 		for _, e := range t.entries {
 			if strings.EqualFold(e.name, term) || t.name == "faults" && slices.Contains(faults.NamesFor(term), e.name) {
@@ -104,8 +122,8 @@ func (p program) explain(b *strings.Builder, term string) error {
 		}
 	}
 	for _, s := range p.systems { // a field of a scenario file, such as maelstrom
-		if b.Len() == 0 && slices.Contains(s.Fields, term) {
-			return p.explain(b, s.Name)
+		if b.Len() == start && slices.Contains(s.Fields, term) {
+			return p.explainName(b, topics, s.Name)
 		}
 	}
 	if b.Len() == 0 {
@@ -137,6 +155,7 @@ func (p program) writeTopics(b *strings.Builder, topics []topic) {
 		fmt.Fprintf(b, "%-11s  %s\n%s%s\n", t.name, t.about, indent, wrap(strings.Join(names, ", "), screenWidth()-len(indent), indent))
 	}
 	fmt.Fprintf(b, "\n%s\n", p.examples(
+		example{"explain dense", "what a word means"},
 		example{"explain faults", "all faults"},
 		example{"explain raft/minority-leader", "a scenario"},
 		example{"explain split brain", "scenarios that show it"},

@@ -19,11 +19,12 @@ var commandGroups = []struct {
 	title string
 	names []string
 }{
-	{"Look around", []string{"tui", "museum", "list", "explain", "examples", "site"}},
-	{"Run scenarios", []string{"run", "sweep", "crashpoints", "prove", "compare", "risks", "alerts", "incidents"}},
-	{"Find the cause of a failure", []string{"trace", "odds", "shrink"}},
+	{"Find a bug, and prove its fix", []string{"run", "sweep", "shrink", "prove"}},
 	{"Bring your own", []string{"new", "import", "vet", "check"}},
-	{"Learn and teach", []string{"course", "lesson", "lab"}},
+	{"Find the cause of a failure", []string{"tui", "trace", "odds"}},
+	{"Run experiments", []string{"compare", "crashpoints", "risks", "alerts", "incidents"}},
+	{"Look things up", []string{"list", "explain", "examples"}},
+	{"Learn and teach", []string{"course", "lesson", "lab", "museum", "site"}},
 	{"Other", []string{"completion", "version"}},
 }
 

@@ -18,7 +18,7 @@ func (p program) oddsCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "odds SCENARIO",
-		Short: "find the moment at which a failing run was lost",
+		Short: "find the time at which a failing run was lost",
 		Long: `Find the moment at which a failing run was lost. The run goes on from its start, its faults and its
 milestones in many other ways: with the same faults, but with other latencies, timeouts and requests.
 The share of these futures that fail jumps where the run was lost. Only the moments around the jump

@@ -6,9 +6,13 @@ import (
 	"go/token"
 	"go/types"
 	"io"
+	"path"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/cmd/internal/reference"
@@ -18,15 +22,15 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// TestReference compares docs/reference with the tables behind explain and --help. With -update, it rewrites the pages.
+// TestReference compares docs/reference and the glossary with the tables behind explain and --help. With -update, it rewrites the pages.
 func TestReference(t *testing.T) {
 	t.Setenv("COLUMNS", "")
 	check := func(file, title string, write func(*manualPage)) {
-		t.Run(file, func(t *testing.T) {
+		t.Run(path.Base(file), func(t *testing.T) {
 			p := &manualPage{t: t}
 			p.say("<!-- Written by go test ./cmd -run Reference -update. Do not edit. -->\n# %s", title)
 			write(p)
-			golden.Check(t, strings.TrimSuffix(p.text.String(), "\n"), "../docs/reference/"+file+".md")
+			golden.Check(t, strings.TrimSuffix(p.text.String(), "\n"), "../docs/"+file+".md")
 		})
 	}
 	index := "| page | in the terminal |\n|---|---|"
@@ -45,11 +49,12 @@ func TestReference(t *testing.T) {
 		{"exit-codes", "Exit codes", "--help", (*manualPage).exitCodes},
 		{"json", "JSON output", "COMMAND --json", (*manualPage).json},
 	} {
-		check(page.file, page.title, page.write)
+		check("reference/"+page.file, page.title, page.write)
 		index += fmt.Sprintf("\n| [%s](%s.md) | `orrery %s` |", page.title, page.file, page.command)
 	}
-	check("README", "Reference", func(p *manualPage) {
-		p.say("These pages are for looking things up. To learn Orrery, read [the manual](../README.md).\n\n%s", index)
+	check("concepts/glossary", "Glossary", (*manualPage).glossary)
+	check("reference/README", "Reference", func(p *manualPage) {
+		p.say("These pages say the same as the command. [The index of the manual](../README.md#reference) has more tables.\n\n%s", index)
 	})
 }
 
@@ -175,9 +180,30 @@ func (p *manualPage) application() {
 	_, err := p.parse(fmt.Sprintf(file, "unknown"))
 	_, kinds, _ := strings.Cut(fmt.Sprint(err), "expected one of ")
 	for kind := range strings.SplitSeq(kinds, ", ") {
-		p.say("## Settings with `is: %s`\n\nThe page of [systems](systems.md) has their ranges and choices.", kind)
-		p.knobs(knobs(kind), "services.store.")
+		p.store(kind, knobs(kind))
 	}
+}
+
+// store adds the settings in which a store of an application differs from its system.
+func (p *manualPage) store(kind string, knobs []scenarios.Knob) {
+	const prefix = "services.store."
+	name := kind
+	if kind == "database" {
+		name = "replica"
+	}
+	system, err := installed.systems.System(name)
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	for _, own := range system.Knobs {
+		if !slices.ContainsFunc(knobs, func(k scenarios.Knob) bool { return k.Name == prefix+own.Name }) {
+			p.t.Errorf("a store with is: %s lacks the knob %s of its system", kind, own.Name)
+		}
+		knobs = slices.DeleteFunc(knobs, func(k scenarios.Knob) bool { return k.Name == prefix+own.Name && k.Default == own.Default })
+	}
+	p.say("## Settings with `is: %s`", kind)
+	p.say("This store has [the knobs of the system `%s`](systems.md#%[1]s). These settings are new, or have other defaults:", name)
+	p.knobs(knobs, prefix)
 }
 
 // knobs adds the table of the knobs whose names have a prefix.
@@ -192,7 +218,7 @@ func (p *manualPage) knobs(knobs []scenarios.Knob, prefix string) {
 }
 
 func (p *manualPage) faults() {
-	p.say("A fault is a line such as `at 5s for 3s: crash leader`, in the field `faults` or behind `--fault`.")
+	p.say("A fault is a line such as `at 5s for 3s: crash leader`, in the field `faults` or after `--fault`.")
 	p.sections("../faults/doc.go", "When a fault happens", "Storms")
 	p.say("## Catalog")
 	for _, e := range faults.Catalog {
@@ -206,7 +232,7 @@ func (p *manualPage) faults() {
 }
 
 func (p *manualPage) storms() {
-	p.say("A storm draws a schedule of [faults](faults.md) from the seed. They never exceed its budget, even where they overlap.")
+	p.say("A storm draws a schedule of [faults](faults.md) from the seed. The faults never exceed its budget, even where they overlap.")
 	p.verbatim("storm:\n  budget: {down: minority, power-loss: all, loss: 20%}")
 	p.fields("storm")
 	p.say("## Families")
@@ -224,7 +250,7 @@ func (p *manualPage) checks() {
 			p.table("check | claim", rows)
 		}
 	}
-	p.say("The field `checks` of a scenario chooses among the checks of all systems and those of its own.")
+	p.say("The field `checks` of a scenario can name the checks of all systems, and those of the scenario's own system.")
 	section("All systems", scenarios.Common)
 	for _, s := range installed.systems {
 		section(s.Name, s.Checks)
@@ -248,13 +274,17 @@ func (p *manualPage) checks() {
 
 func (p *manualPage) systems() {
 	p.say("A knob is a setting (`--knob NAME=VALUE`). A mutant is an injected bug that a check must catch (`--mutant NAME`).")
-	p.say("`orrery explain SYSTEM` also has the protocol, its promises, and what each scenario shows.")
+	p.say("`orrery explain SYSTEM` also has the protocol, its guarantees, and what each scenario shows.")
 	for _, s := range installed.systems {
 		p.say("## %s\n\n`%[1]s`: %s", s.Name, plainMarkdown.Replace(s.Claim()))
 		if names := s.ScenarioNames(); len(names) > 0 {
 			p.verbatim(wrap("scenarios: "+strings.Join(names, ", "), screenWidth(), "  "))
 		}
-		p.knobs(s.Knobs, "")
+		if s.Name == "app" {
+			p.say("Its knobs are [the settings of a service](application.md#settings-of-a-service), such as `defaults.tries`.")
+		} else {
+			p.knobs(s.Knobs, "")
+		}
 		var mutants, roles, commands, kinds [][]string
 		for _, m := range s.Mutants {
 			mutants = append(mutants, []string{m.Name, m.Breaks, m.Check, m.Scenario})
@@ -276,20 +306,56 @@ func (p *manualPage) systems() {
 }
 
 func (p *manualPage) commands() {
-	help := func(args ...string) {
-		code, out, errs := orrery(append(args, "--help")...)
-		if code != 0 {
-			p.t.Errorf("%v --help: %s", args, errs)
-		}
-		p.verbatim(out)
+	code, out, errs := orrery("--help")
+	if code != 0 {
+		p.t.Errorf("--help: %s", errs)
 	}
-	help()
-	for _, c := range installed.command(io.Discard).Commands() {
-		if !c.Hidden {
-			p.say("## %s", c.Name())
-			help(c.Name())
+	p.verbatim(out)
+	commands := slices.DeleteFunc(installed.command(io.Discard).Commands(), func(c *cobra.Command) bool { return c.Hidden })
+	shared := sharedFlags(commands)
+	p.say("## Shared flags")
+	p.table("flag | meaning", shared)
+	for _, c := range commands {
+		var names []string
+		c.Flags().VisitAll(func(f *pflag.Flag) {
+			if !f.Hidden && containsRow(shared, flagRow(f)) {
+				names = append(names, "`--"+f.Name+"`")
+				f.Hidden = true
+			}
+		})
+		var help strings.Builder
+		c.SetOut(&help)
+		installed.help(c, nil)
+		p.say("## %s", c.Name())
+		p.verbatim(help.String())
+		if names != nil {
+			p.say("[Shared flags](#shared-flags): %s.", strings.Join(names, ", "))
 		}
 	}
+}
+
+// sharedFlags returns the rows of help that at least three commands have.
+func sharedFlags(commands []*cobra.Command) (shared [][]string) {
+	users := map[string]int{}
+	for _, c := range commands {
+		c.Flags().VisitAll(func(f *pflag.Flag) {
+			if f.Hidden || f.Name == "help" {
+				return
+			}
+			row := flagRow(f)
+			key := strings.Join(row, " ")
+			users[key]++
+			if users[key] == 3 {
+				shared = append(shared, row)
+			}
+		})
+	}
+	slices.SortFunc(shared, slices.Compare)
+	return shared
+}
+
+func containsRow(rows [][]string, row []string) bool {
+	return slices.ContainsFunc(rows, func(other []string) bool { return slices.Equal(other, row) })
 }
 
 func (p *manualPage) exitCodes() {

@@ -51,7 +51,18 @@ func (p program) topics() []topic {
 	for _, c := range p.checks() {
 		checks.add(c.Name, c.Claim, func(b *strings.Builder) { fmt.Fprintf(b, "%s, a check: %s\n", c.Name, c.Claim) })
 	}
-	return append([]topic{systems, faultTopic(), stormTopic(), checks}, workloadTopic(), modelTopic(), mutants, knobs, fieldTopic())
+	return []topic{glossaryTopic(), systems, faultTopic(), stormTopic(), checks, workloadTopic(), modelTopic(), mutants, knobs, fieldTopic()}
+}
+
+const glossary = "glossary"
+
+// glossaryTopic lists the words. Its entries have no function, because explain writes a definition before all other texts.
+func glossaryTopic() topic {
+	t := topic{name: glossary, about: "the words of reports and of the manual"}
+	for _, w := range reference.Glossary {
+		t.add(w.Name, w.Meaning, nil)
+	}
+	return t
 }
 
 func fieldTopic() topic {

@@ -1,4 +1,4 @@
-// Package reference describes the fields of scenario files, for orrery explain and the pages in docs/reference.
+// Package reference describes the fields of scenario files and the words of reports, for orrery explain and the manual.
 // A test compares the table with the fields that the parser accepts.
 package reference
 
