@@ -11,6 +11,7 @@ import (
 
 var (
 	sentenceCount = flag.Int("sentences", 0, "print this number of random sentences of the project, to read aloud")
+	onlyManual    = flag.Bool("sentences.manual", false, "draw only from the README and the pages in docs")
 	sentenceSeed  = flag.Uint64("sentences.seed", 0, "draw the same sentences again")
 )
 
@@ -29,6 +30,9 @@ func TestSentences(t *testing.T) {
 	}
 	var all []place
 	for _, f := range r.files {
+		if *onlyManual && !f.isManual() {
+			continue
+		}
 		for _, s := range f.sentences(r) {
 			if len(strings.Fields(s.text)) >= 6 {
 				all = append(all, place{f.path, s})
@@ -41,8 +45,8 @@ func TestSentences(t *testing.T) {
 	}
 	t.Logf("-sentences.seed=%d", seed)
 	draw := rand.New(rand.NewPCG(seed, 0))
-	for range *sentenceCount {
-		p := all[draw.IntN(len(all))]
+	draw.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	for _, p := range all[:min(*sentenceCount, len(all))] {
 		t.Logf("%s:%d\n\t%s", p.file, p.line, p.text)
 	}
 }

@@ -307,6 +307,37 @@ module m/bench
 package bench // FIX` + `ME: BAD markers
 `},
 
+	{"anchors", `
+-- docs/a.md
+# Top of A: the end?
+[a](#top-of-a-the-end) [b](start/b.md#use-go-test) [c](https://example.org/b.md#none) [d](../sim/a.go#L1)
+[a](#top) BAD anchors
+[b](start/b.md#comment) BAD anchors
+-- docs/start/b.md
+## Use ` + "`go test`\n```\n# comment\n```" + `
+`},
+
+	{"page-numbers", `
+-- docs/start/0` + `1-a.md
+The name is BAD page-numbers
+-- docs/a.md
+The course has eight chapters, and docs/16-chaos-mesh.yaml is no page.
+Chapter 11 explains them. BAD page-numbers
+-- sim/a.go
+package sim // see docs/0` + `7-servers.md, BAD page-numbers
+`},
+
+	{"commits", `
+-- README.md
+Seed 1798223404 has the hash 8c477ce036f766bf, and is defaced.
+Since b347ed18, BAD commits
+-- docs/failures/libraries.md
+The library has a fix in 3aaaab8.
+raft/storm-35ea562 finds it, BAD commits
+-- docs/project/upgrading.md
+0.2 is 35ea562.
+`},
+
 	{"dependencies", `
 -- go.mod
 module m
