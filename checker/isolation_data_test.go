@@ -27,8 +27,8 @@ type isolationCase struct {
 	}
 }
 
-// disagreements lists the cases in which our verdict differs, with the reason. The chapter "Check your
-// own system" has the same reasons.
+// disagreements lists the cases in which our verdict differs, with the reason. The page
+// docs/project/accuracy.md has the same reasons.
 var disagreements = map[string]string{
 	"elle-list-append-016": "Elle says unknown if there are no dependencies",
 	"elle-list-append-018": "Elle says unknown if there are no dependencies",

@@ -109,20 +109,14 @@ func manualPages(t *testing.T) []string {
 
 // expensivePages are the pages and folders whose commands take too long for an ordinary go test.
 var expensivePages = []string{
-	"docs/concepts/compared-with-linux.md",
-	"docs/concepts/numbers.md",
-	"docs/concepts/stories.md",
 	"docs/failures/",
 	"docs/guides/alerts.md",
 	"docs/guides/from-traces.md",
 	"docs/guides/incidents.md",
 	"docs/guides/logs.md",
 	"docs/guides/metrics.md",
-	"docs/guides/pictures.md",
 	"docs/guides/risks.md",
-	"docs/guides/space-time.md",
 	"docs/guides/traces.md",
-	"docs/project/",
 	"docs/reference/",
 	"docs/teach/labs.md",
 }

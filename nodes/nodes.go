@@ -1,4 +1,4 @@
-// Package nodes lists all simulated systems. Each folder contains one system.
+// Package nodes lists all simulated systems. Each folder holds one system, except kit, their shared parts, and systest, their tests.
 package nodes
 
 import (

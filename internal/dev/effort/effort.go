@@ -1,5 +1,5 @@
 // Package effort decides how much expensive tests do. By default they try a sample, so that go test ./... ends within
-// three minutes on two cores. The gate lets them try everything:
+// four minutes on two cores. The gate lets them try everything:
 //
 //	ORRERY_TESTS=all go test ./...
 package effort

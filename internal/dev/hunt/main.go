@@ -105,7 +105,11 @@ func (t *table) write(out io.Writer, names []string) error {
 	}
 	lines := log.New(out, "", 0)
 	lines.Printf("CPU-seconds per failure: seeds from %d, up to %d failures or %v.\n\n", t.from, t.finds, t.limit)
-	lines.Printf("| mutant | all checks | clients only | before | first seed | found by |\n|---|--:|--:|--:|--:|---|")
+	if t.against == "" {
+		lines.Print("| mutant | all checks | clients only | first seed | found by |\n|---|--:|--:|--:|---|")
+	} else {
+		lines.Print("| mutant | all checks | clients only | before | first seed | found by |\n|---|--:|--:|--:|--:|---|")
+	}
 	for _, m := range list {
 		cells, err := t.row(m)
 		if err != nil {
@@ -157,6 +161,9 @@ func (t *table) row(m target) ([]string, error) {
 	name := m.String()
 	if m.storm != "storm" {
 		name += " (" + m.storm + ")"
+	}
+	if t.against == "" {
+		return []string{name, all.String(), clients.String(), seed, check}, nil
 	}
 	return []string{name, all.String(), clients.String(), before.String(), seed, check}, nil
 }
