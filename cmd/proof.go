@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
+	"github.com/orrery-sim/orrery/internal/result/control"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -23,6 +24,8 @@ type proof struct {
 	Proved    bool   `json:"proved"`
 	Statement string `json:"statement"`
 	Saved     string `json:"saved_seed,omitempty"` // how it ended
+
+	Controls []control.Result `json:"controls,omitempty"` // planted faults; only after a proof, for systems that offer them
 
 	below, confidence string  // as the user wrote them
 	sure              float64 // the confidence
@@ -48,6 +51,9 @@ func (pr *proof) run(p program, c *cobra.Command, sweep scenarios.Sweep) (err er
 		return err
 	}
 	pr.conclude(int(sweep.To-sweep.From+1), c.Context().Err() != nil)
+	if pr.Proved {
+		pr.Controls = runControls(c, sweep, pr.Summary)
+	}
 	return nil
 }
 
@@ -85,6 +91,7 @@ func (pr *proof) write(out io.Writer, sweep scenarios.Sweep) error {
 	if pr.Proved {
 		b.WriteString("This covers only:\n")
 		writeRows(&b, pr.scope(sweep.Options.Extend(sweep.Scenario), sweep.Options))
+		writeControls(&b, pr.Controls)
 	}
 	_, err := io.WriteString(out, b.String())
 	return err

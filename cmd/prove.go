@@ -33,6 +33,10 @@ result says how rare failures must be. By default, 299 runs show with 95% confid
 Only runs that could have failed count: their faults had an effect, and a check judged the answers.
 Other seeds are replaced. The result lists the workload, the faults and the checks that it covers.
 
+A proof of your own programs then tests its scenario. A few more runs get known faults: a lost write,
+a request that runs twice, a stale read, and syncs that do nothing. The result says which of them the
+checks noticed. These controls do not change the exit code.
+
 The scenario can be a saved failure. Its seed runs first, and must not fail any more.`,
 		Example: p.examples(
 			example{"prove raft/leader-crash", ""},

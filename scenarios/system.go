@@ -75,6 +75,8 @@ type System struct {
 	Ready func(c *Cluster) bool
 	// Memory returns the real bytes that one run can take, if these are many. It can be nil. See [Scenario.Workers].
 	Memory func(s *Scenario) int64
+	// Controls returns the faults that a proof of the scenario plants. It can be nil.
+	Controls func(s *Scenario) []Control
 	// Services returns measures of each service of a finished run, for a system that consists of
 	// several. It can be nil.
 	Services func(r *Run) []Service

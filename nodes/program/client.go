@@ -62,7 +62,10 @@ func (s *Stream) Close() error {
 
 // HTTP is an HTTP client for code that runs inside the simulation. It keeps one connection to each server.
 // The zero HTTP is ready to use.
-type HTTP struct{ open map[string]*exchange }
+type HTTP struct {
+	open  map[string]*exchange
+	plant *requestPlant // nil except in the runs of a control
+}
 
 type exchange struct {
 	*Stream

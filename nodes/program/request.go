@@ -166,6 +166,9 @@ func (r *request) send(p *sim.Proc, client *HTTP, server string, values map[stri
 	if host := out.Header.Get("Host"); host != "" {
 		out.Host = host
 	}
+	if client.plant != nil {
+		return client.plant.send(p, client, filled{r, values, out}, timeout)
+	}
 	return client.exchange(p, out, timeout)
 }
 

@@ -90,7 +90,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 	if len(s.Workloads) > 0 {
 		d.Workload.Kind = s.Workloads[0]
 	}
-	s.Memory = r.mostMemory
+	s.Memory, s.Controls = r.mostMemory, r.controls
 	switch s.Place = r.place; {
 	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
