@@ -26,9 +26,9 @@ func (p program) compareCommand() *cobra.Command {
 		Use:   "compare SCENARIO... --knob NAME=VALUE,VALUE...",
 		Short: "run scenarios with different settings, side by side",
 		Long: `Run scenarios with different settings, and show verdicts, latencies, messages, fsyncs, outages, stale
-reads and lost writes side by side. Every combination runs with the same seeds. Latencies are those
-of all runs together, outages and ages the longest of any run, and other numbers the means of all
-runs. The text above the table mentions only differences that the spread of the seeds does not
+reads and lost writes side by side. Every combination runs with the same seeds. Latencies cover
+all runs together. Outages and ages are the longest of any run, and other numbers are means.
+The text above the table mentions only differences that the spread of the seeds does not
 explain. A name without a system, such as partition, stands for the scenarios of all systems that have
 it. The exit code is 0 even if checks fail.`,
 		Example: p.examples(

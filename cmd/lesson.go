@@ -32,7 +32,7 @@ func (p program) lessonCommand() *cobra.Command {
 		Long: `Play a lesson: it asks a question, runs a scenario, and shows the answer with its numbers. Without a
 name, list the lessons. NAME is a title, a subject such as paxos, or the path of a scenario file with a lesson.
 
-At the end stands a line with the answers. Collect these lines in a file, each with a name before it, to
+A lesson ends with a line that has the answers. Collect these lines in a file, each with a name before it, to
 grade a class. If the lesson has a file of its own, name the file, too.`,
 		Example: p.examples(
 			example{"lesson stale read", ""},

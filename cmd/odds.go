@@ -19,9 +19,9 @@ func (p program) oddsCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "odds SCENARIO",
 		Short: "find the time at which a failing run was lost",
-		Long: `Find the moment at which a failing run was lost. The run goes on from its start, its faults and its
-milestones in many other ways: with the same faults, but with other latencies, timeouts and requests.
-The share of these futures that fail jumps where the run was lost. Only the moments around the jump
+		Long: `Find the time at which a failing run was lost. From several points, the run continues in many other
+ways: with the same faults, but with other latencies, timeouts and requests. Where the share of failing futures
+jumps, the run was lost. The points are its start, its faults and its milestones, and only those near the jump
 are tried.`,
 		Example: p.examples(
 			example{"odds raft/minority-leader --seed 2 --mutant reads-without-quorum", ""},
@@ -53,7 +53,7 @@ are tried.`,
 	}
 	s.registerSeed(c)
 	s.registerChanges(c)
-	c.Flags().IntVar(&futures, "futures", 30, "`N` how many futures of each moment run")
+	c.Flags().IntVar(&futures, "futures", 30, "`N` how many futures to run from each point")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON instead of a table")
 	return c
 }

@@ -19,8 +19,8 @@ func (p program) siteCommand() *cobra.Command {
 index.html, or put the folder on any web server. The page needs no network. It also offers the lessons
 of the scenario files that you name after the folder.
 
-This builds the program again for the browser, so it needs Go. It finds its source in the folder from
-which it was installed or in the current module, or downloads its own version.`,
+This builds the program again for the browser, so it needs Go. It looks for its source in the folder from which it was
+installed, and in the current module. Otherwise it downloads the source.`,
 		Args: func(c *cobra.Command, args []string) error {
 			return one("a folder", "public")(c, args[:min(len(args), 1)])
 		},

@@ -52,7 +52,7 @@ You can undo your own changes, and save the run as a scenario file and a Go test
 		ValidArgsFunction: p.scenarioNames,
 		RunE:              player.run,
 	}
-	c.Flags().StringVar(&player.at, "at", "", "`MOMENT` begin at a time such as 6.2s, or at an event number")
+	c.Flags().StringVar(&player.at, "at", "", "`WHEN` begin at a time such as 6.2s, or at an event number")
 	player.registerSeed(c)
 	player.registerChanges(c)
 	player.registerTheme(c)

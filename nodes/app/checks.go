@@ -40,8 +40,8 @@ type mutants struct {
 	LoserRunsOn         bool `breaks:"A10: after the first answer to a hedged request, the other try is not cancelled" scenario:"hedging" check:"losers-cancelled" seeds:"5"`
 	ProbesAll           bool `breaks:"A13: while one call probes a service behind an open circuit breaker, all others pass too" scenario:"breaker" check:"one-probe" seeds:"2"`
 	LimitRaces          bool `breaks:"A14: replicas read the shared counter of a rate limit, decide, and then write it" scenario:"limit-shared" check:"shared-limit" seeds:"2"`
-	LimitsBlamed        bool `breaks:"a circuit breaker counts requests beyond a rate limit as failures of the service" scenario:"limit-per-customer" check:"objectives" seeds:"2"`
-	TrustsExpired       bool `breaks:"A16: a replica does not look when a certificate expires" scenario:"certificates" check:"zero-trust" seeds:"2"`
+	LimitsBlamed        bool `breaks:"a circuit breaker counts rate-limited requests as failures of the service" scenario:"limit-per-customer" check:"objectives" seeds:"2"`
+	TrustsExpired       bool `breaks:"A16: a replica does not check whether a certificate has expired" scenario:"certificates" check:"zero-trust" seeds:"2"`
 	ShowsOldCertificate bool `breaks:"a replica renews its certificate, but goes on showing the old one" scenario:"certificates" check:"objectives" seeds:"2"`
 
 	KeepsOldAnswer bool `breaks:"A17: an answer that was on its way during a purge is kept" scenario:"cdn" check:"purged" seeds:"10"`
@@ -49,7 +49,7 @@ type mutants struct {
 	SharesOfRest        bool `breaks:"A18: a share applies to the remaining requests" scenario:"canary" check:"traffic-split" seeds:"2"`
 	InstanceIdleAtStart bool `breaks:"A19: a new instance counts as idle" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
 
-	StaleCache        bool `breaks:"Kubernetes creates a pod again if it does not see the first one yet" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
+	StaleCache        bool `breaks:"Kubernetes creates a pod twice, because its cache lacks the new pod" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	RoundsUp          bool `breaks:"Kubernetes rounds up how many pods a rolling update may take away" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	ForgetsPod        bool `breaks:"Kubernetes replaces a pod with a stable name while the old one may still run" scenario:"stateful" check:"stable-names" seeds:"2"`
 	ForgetsPeak       bool `breaks:"the autoscaler removes pods at the first lull" scenario:"dumbbell" check:"autoscaling" seeds:"2"`

@@ -19,8 +19,8 @@
 //
 // # Users
 //
-// The field users says how often each request is made: 120/s, which may overload the application, or
-// 50 users, who wait for their answers and then think for a second. The field workload can change
+// The field users says how often each request is made. A rate such as 120/s can overload the application.
+// With "50 users", each user waits for an answer and then thinks for a second. The field workload can change
 // the rest, such as the number of keys and the stages of the load.
 //
 // # Services
@@ -91,7 +91,7 @@
 //
 // # Certificates
 //
-// With the setting tls, callers and replicas show each other a certificate when they first meet. The node
+// With the setting tls, callers and replicas show each other a certificate when they first meet. A node named
 // certificates signs them. Users have certificates too, except those that a file describes as
 // "web.page: 10/s and 2/s without certificate". With "allow: web", only the service web may call.
 //
@@ -105,7 +105,8 @@
 // "request delay 100ms stock.count stock".
 //
 // The name of the service is also the label app of its replicas, by which most Chaos Mesh experiments
-// select pods. A service can name others, and its namespace: stock: {labels: {tier: storage}, namespace: shop}.
+// select pods. A service can set more labels, and its
+// namespace: stock: {labels: {tier: storage}, namespace: shop}.
 // Pods also have the labels machine and revision.
 //
 // # Promises
@@ -152,5 +153,5 @@
 //
 // # What it survives
 //
-// What the policies allow: the scenarios show when they help and when they do harm.
+// That depends on its policies. The scenarios show when they help and when they do harm.
 package app

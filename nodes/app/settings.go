@@ -116,7 +116,7 @@ func (s *settings) proxy() proxy { return cmp.Or(proxy(s.Proxy), noProxy) }
 type storeSettings struct {
 	Replicas int           `default:"3" min:"1" max:"100" help:"number of servers"`
 	Timeout  time.Duration `default:"250ms" min:"1ms" help:"how long a caller waits for a read or a write"`
-	Pieces   int           `default:"100" min:"1" help:"stock of each key; each request take removes one piece, and fails when none is left"`
+	Pieces   int           `default:"100" min:"1" help:"stock of each key; the request named take removes one piece, and fails when none is left"`
 }
 
 // unlimited is the count "any".

@@ -54,7 +54,7 @@ var System = &scenarios.System{
 type settings struct {
 	Sync      bool          `default:"true" help:"a bank waits for its standby before it answers"`
 	Distance  time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"network latency between a bank and its standby"`
-	Overdraft int           `default:"200" draw:"100 200" min:"0" help:"how much a customer can owe the bank; all begin with nothing"`
+	Overdraft int           `default:"200" draw:"100 200" min:"0" help:"how much a customer can owe the bank; all accounts start at 0"`
 	Expiry    time.Duration `default:"2s" draw:"300ms 2s" min:"10ms" help:"how long money is reserved for a payment to another bank"`
 	Patience  time.Duration `default:"500ms" draw:"100ms 500ms" min:"10ms" help:"how long a bank waits before it asks the payer's bank how a payment has ended"`
 	Work      time.Duration `default:"20us" min:"0s" help:"CPU time of a bank per request"`

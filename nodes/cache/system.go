@@ -55,7 +55,7 @@ type settings struct {
 	Leases       bool          `default:"true" draw:"true false" help:"with aside, a client needs the key's lease to fill it; prevents stampedes and stale sets"`
 	LeaseTime    time.Duration `default:"10s" draw:"300ms 1s" min:"1ms" help:"longest time to fill a key; if the client with the lease crashes, the others wait at most this long"`
 	LeaseWait    time.Duration `default:"10ms" min:"1us" help:"longest wait before a client asks again for a key that another client is filling"`
-	LeaseEvery   time.Duration `default:"0s" min:"0s" help:"a key gets one lease in this time, and clients get the deleted value instead of waiting; 10s in the paper; 0s: no stale values"`
+	LeaseEvery   time.Duration `default:"0s" min:"0s" help:"shortest time between two leases of a key; meanwhile clients get the deleted value; 10s in the paper; 0s: no stale values"`
 	CacheTimeout time.Duration `default:"100ms" min:"1us" help:"how long a client waits for a cache node; if the node calls the database, store-timeout is added"`
 	StoreTimeout time.Duration `default:"500ms" min:"1us" help:"how long clients and cache nodes wait for the database"`
 	OnError      string        `default:"keep" choices:"keep delete" help:"with aside: what a client does with a key if the database does not answer; delete makes the others read the database, too"`
@@ -83,9 +83,9 @@ type mutants struct {
 	TTLUnchecked       bool `breaks:"L4: entries never expire" scenario:"lost-invalidation" check:"bounded-staleness" seeds:"5"`
 	JitterForgotten    bool `breaks:"L5: TTLs have no jitter, so entries cached together expire together" scenario:"avalanche-jitter" check:"database-load" seeds:"3"`
 	NegativeStays      bool `breaks:"L6: a write does not delete a negative entry" scenario:"penetration-negative" check:"bounded-staleness" seeds:"5" storm:"storm-slow"`
-	SharesAcrossWrites bool `breaks:"L7: caches and shares a database read that a write has overtaken" scenario:"read-through" check:"bounded-staleness" seeds:"5" storm:"storm-write-through"`
+	SharesAcrossWrites bool `breaks:"L7: a database read is cached and shared, although a write has changed the key since" scenario:"read-through" check:"bounded-staleness" seeds:"5" storm:"storm-write-through"`
 	PutsOutOfOrder     bool `breaks:"L8: a write-through cache may apply the writes of a key in another order than the database" scenario:"write-through" check:"linearizable" seeds:"5" storm:"storm-write-through"`
-	DropsLaterWrite    bool `breaks:"L9: when the database has an earlier write of a key, the later one is dropped from the write-behind queue" scenario:"write-behind" check:"acknowledged-writes" seeds:"10" storm:"storm-slow"`
+	DropsLaterWrite    bool `breaks:"L9: after flushing one write of a key, the write-behind queue also drops a later one" scenario:"write-behind" check:"acknowledged-writes" seeds:"10" storm:"storm-slow"`
 	RingNotUpdated     bool `breaks:"L10: when a client ejects a cache node, the node's keys do not move to other nodes" scenario:"node-dies" check:"hit-rate" seeds:"3"`
 	Unsynced           bool `breaks:"L11: the database acknowledges a write before it is synced to disk" scenario:"database-crash" check:"acknowledged-writes" seeds:"10"`
 	WaitsForever       bool `breaks:"L12: all readers of a key wait for a shared read that a crash of the database has lost" scenario:"lost-read" check:"progress" seeds:"3"`

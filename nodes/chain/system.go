@@ -49,7 +49,7 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Interval      time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"mean time between two blocks; 10 minutes in Bitcoin"`
-	Confirmations int           `default:"3" draw:"1 3 6" min:"1" help:"number of blocks after which a payment counts: its own, and those behind it"`
+	Confirmations int           `default:"3" draw:"1 3 6" min:"1" help:"number of blocks that confirm a payment, including its own block"`
 	Verify        time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"CPU time of a node to verify a block, before it tells others"`
 	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long customers wait for the answer of a node"`

@@ -52,8 +52,8 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Guard     string        `default:"apply" choices:"apply start" help:"when an enactor's plan is compared with the one in the record: when it is applied, or only before the enactor starts to work"`
-	PlanEvery time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"time between two plans, and between two looks of an enactor"`
+	Guard     string        `default:"apply" choices:"apply start" help:"when an enactor checks that its plan is newer than the record: as it applies the plan, or only at its start"`
+	PlanEvery time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"time between two plans, and between two polls of an enactor"`
 	Work      time.Duration `default:"500ms" draw:"20ms 100ms 500ms" min:"0s" help:"CPU time of an enactor per plan"`
 	Keep      uint64        `default:"5" draw:"0 1 5" min:"0" help:"number of older plans that an enactor does not delete"`
 }

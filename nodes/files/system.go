@@ -33,7 +33,7 @@ var System = &scenarios.System{
 			return of(r.Cluster).damage
 		}}},
 	Mutants: kit.Mutants[mutants](),
-	Roles: []scenarios.Role{{Name: "primary", Help: "the disk that leads the group with the names of all files", Find: func(sc *scenarios.Cluster) []string {
+	Roles: []scenarios.Role{{Name: "primary", Help: "the primary of the group that stores the names of all files", Find: func(sc *scenarios.Cluster) []string {
 		if c := of(sc); c.newest != nil && c.newest.Groups[0].primary() != crush.Hole {
 			return []string{c.disks[c.newest.Groups[0].primary()]}
 		}
@@ -54,13 +54,13 @@ var System = &scenarios.System{
 // settings are the knobs. The times are those of Ceph divided by 20.
 type settings struct {
 	Data     int           `default:"1" draw:"1 1 2" min:"1" max:"32" help:"chunks of data of a file; with 1, its disks have copies"`
-	Parity   int           `default:"2" min:"0" max:"32" help:"further chunks, or copies: this number of disks can be lost"`
-	Spare    int           `default:"1" min:"0" help:"a group of disks takes requests while it can lose this number of them (Ceph: min_size)"`
+	Parity   int           `default:"2" min:"0" max:"32" help:"number of extra chunks or copies; as many disks can be lost"`
+	Spare    int           `default:"1" min:"0" help:"a group takes requests only while it could still lose this number of disks (Ceph: min_size)"`
 	Groups   int           `default:"16" draw:"1 2 4" min:"1" help:"placement groups: parts of the data that move together"`
 	Reserve  int           `default:"0" min:"0" help:"number of disks without data, until the command add-disk"`
 	Beat     time.Duration `default:"300ms" min:"10ms" help:"interval between heartbeats"`
 	Grace    time.Duration `default:"1s" draw:"700ms 1s" min:"20ms" help:"silence after which a disk is marked down, if two others say so"`
-	Out      time.Duration `default:"30s" draw:"1s 30s" min:"0s" help:"time after which others get the data of a disk that is down"`
+	Out      time.Duration `default:"30s" draw:"1s 30s" min:"0s" help:"time after which the data of a disk that is down is copied to other disks"`
 	Repairs  int           `default:"3" draw:"1 3" min:"1" help:"number of objects that a primary repairs at the same time"`
 	Scrub    time.Duration `default:"5s" draw:"1s 5s" min:"100ms" help:"interval at which the disks of a group compare what they have; every seventh time, they read all data"`
 	FileSize int           `default:"100" min:"20" help:"bytes in each file of the scenario's clients"`
@@ -70,7 +70,7 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	IgnoresIntervals bool `breaks:"F1: a primary goes on after its interval, and disks accept its writes" scenario:"cut-off" check:"linearizable" seeds:"20"`
+	IgnoresIntervals bool `breaks:"F1: a replaced primary keeps writing, and disks accept its writes" scenario:"cut-off" check:"linearizable" seeds:"20"`
 	AcksAlone        bool `breaks:"F1: a primary acknowledges a write when one disk has it" scenario:"cut-off" check:"linearizable" seeds:"20"`
 	CopiesPrimary    bool `breaks:"F3: a repair copies what the primary has, even if its checksum is wrong" scenario:"bit-rot" check:"intact" seeds:"20"`
 }

@@ -66,7 +66,7 @@ type settings struct {
 	Reducers int           `default:"3" draw:"1 2" min:"1" help:"number of reduce tasks of a job"`
 	Split    int           `default:"4" draw:"2 4" min:"1" help:"number of files that a map task reads"`
 	Backup   time.Duration `default:"400ms" draw:"0s 100ms 400ms" min:"0s" help:"a task that takes longer is given to a second worker, if one is idle; 0 means never"`
-	Silence  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which the master takes a worker for dead"`
+	Silence  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which the master considers a worker dead"`
 	Every    time.Duration `default:"1s" min:"1ms" help:"shortest time between two rounds of the pipeline"`
 	Poll     time.Duration `default:"50ms" draw:"50ms 100ms" min:"1ms" help:"pause of a worker that has nothing to do"`
 	Map      time.Duration `default:"2ms" min:"0s" help:"CPU time of a map task per line of its input"`

@@ -59,10 +59,10 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Heartbeat   time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of the leader"`
-	Patience    time.Duration `default:"500ms" draw:"300ms 500ms" min:"10ms" help:"a server starts a ballot after one to two times this silence of the leader"`
+	Patience    time.Duration `default:"500ms" draw:"300ms 500ms" min:"10ms" help:"timeout for the leader; a server starts a ballot after one to two times this long"`
 	Duel        bool          `default:"false" help:"a leader that is overtaken starts a newer ballot at once, instead of waiting for silence"`
-	Window      uint64        `default:"50" draw:"3 10 50" min:"1" help:"number of slots that the leader may use at the same time; a change of members takes effect after as many"`
-	Spares      int           `default:"0" draw:"0 1 1 2" min:"0" help:"number of servers that are no acceptors at first"`
+	Window      uint64        `default:"50" draw:"3 10 50" min:"1" help:"number of slots that the leader may use at once; a change of members takes effect that many slots later"`
+	Spares      int           `default:"0" draw:"0 1 1 2" min:"0" help:"number of servers that are not acceptors at first"`
 	Reconfigure time.Duration `default:"0s" draw:"0s 1s 3s" min:"0s" help:"interval at which an operator replaces a random acceptor by a spare; 0s means never"`
 	LogKeep     uint64        `default:"200" draw:"5 60 200" min:"1" help:"number of chosen values kept for servers that are behind; a server further behind copies all data"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
@@ -82,8 +82,8 @@ type mutants struct {
 	ReusesBallot      bool `breaks:"P2: a server leads before its ballot is on its own disk, and uses it again after a crash" scenario:"slow-candidate" check:"one-value-per-slot" seeds:"20"`
 	SpareWaits        bool `breaks:"P6: only a leader can tell a spare that it has become an acceptor" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
 	VoteIsNoPromise   bool `breaks:"P2: a vote does not raise the promised ballot, so a value of an older ballot can replace it" scenario:"missed-ballot" check:"one-value-per-slot" seeds:"30"`
-	LearnsOldVote     bool `breaks:"P2: told that a slot is chosen, a server takes its own vote of an older ballot for the value" scenario:"storm" check:"one-value-per-slot" seeds:"10"`
-	RedatesVotes      bool `breaks:"P2: an acceptor reports its votes with the last ballot that it has promised, not with their own" scenario:"storm" check:"one-value-per-slot" seeds:"20"`
+	LearnsOldVote     bool `breaks:"P2: a server learns that a slot is chosen, and assumes that its own older vote is the value" scenario:"storm" check:"one-value-per-slot" seeds:"10"`
+	RedatesVotes      bool `breaks:"P2: an acceptor reports its votes with its last promised ballot, not the ballot of each vote" scenario:"storm" check:"one-value-per-slot" seeds:"20"`
 }
 
 // counts become the measures of a run.

@@ -82,20 +82,20 @@ type settings struct {
 	Partitions  int           `default:"4" draw:"1 2 4" min:"1" help:"number of partitions; each belongs to one consumer at a time"`
 	Replication int           `default:"3" draw:"2 3 3" min:"1" help:"number of copies of each partition"`
 	Acks        string        `default:"all" choices:"all one" help:"which copies must have an event before it is acknowledged: all in sync, or the first one"`
-	MinInSync   int           `default:"2" draw:"1 2" min:"1" help:"number of copies in sync without which a partition refuses events"`
-	Unclean     bool          `default:"false" help:"a copy that lacks events can replace the last one that has them all"`
+	MinInSync   int           `default:"2" draw:"1 2" min:"1" help:"a partition refuses events if fewer copies are in sync"`
+	Unclean     bool          `default:"false" help:"an incomplete copy may take over if the last complete copy is lost"`
 	Flush       bool          `default:"true" help:"brokers write events to the disk before they acknowledge them; Kafka does not"`
 	Idempotent  bool          `default:"true" draw:"true false" help:"producers number their events, so brokers recognise retries"`
 	Consumers   int           `default:"2" draw:"1 2 3" min:"1" help:"number of nodes that process events"`
 	Delivery    string        `default:"exactly-once" draw:"at-most-once at-least-once exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
 	Batch       int           `default:"10" draw:"30 100" min:"1" help:"number of events that a consumer takes at a time"`
 	Process     time.Duration `default:"2ms" draw:"2ms 2ms 4ms" min:"0s" help:"CPU time of a consumer per event"`
-	Poison      uint64        `default:"0" draw:"0 0 50" help:"one event in this number cannot be processed; 0 means none"`
+	Poison      uint64        `default:"0" draw:"0 0 50" help:"one in N events cannot be processed; 0 means none"`
 	DeadLetters bool          `default:"true" help:"events that cannot be processed go to a dead-letter queue, and have no effect"`
-	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries such an event first"`
+	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries an event before it becomes a dead letter"`
 	Session     time.Duration `default:"1s" draw:"300ms 1s" min:"10ms" help:"silence after which a consumer loses its partitions"`
 	Poll        time.Duration `default:"50ms" min:"1ms" help:"pause of a consumer that has nothing to do"`
-	Silence     time.Duration `default:"600ms" min:"200ms" help:"silence after which a broker is taken for dead"`
+	Silence     time.Duration `default:"600ms" min:"200ms" help:"silence after which a broker counts as dead"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a broker per request"`
 	Fsync       time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout     time.Duration `default:"300ms" min:"1ms" help:"how long nodes wait for each other"`
@@ -105,14 +105,14 @@ type settings struct {
 type mutants struct {
 	ForgetsTail          bool `breaks:"Q1: a broker that restarts drops events that other copies may lack, as Kafka did before version 0.11 (KIP-101)" scenario:"power-loss" check:"acknowledged-events" seeds:"20"`
 	BeatsBetweenBatches  bool `breaks:"Q2: a busy consumer sends no heartbeats, so it loses its partition before it can commit" scenario:"long-batches" check:"processed" seeds:"10" knobs:"delivery=at-least-once" storm:"storm-at-least-once"`
-	StoresDeadLetters    bool `breaks:"Q2: a consumer stores a result for an event that it has put aside" scenario:"dead-letters" check:"processed" seeds:"3" knobs:"poison=50"`
+	StoresDeadLetters    bool `breaks:"Q2: a consumer stores a result for a dead letter" scenario:"dead-letters" check:"processed" seeds:"3" knobs:"poison=50"`
 	SearchesRecentEvents bool `breaks:"Q3: a broker ignores sequence numbers, and looks for a retried event among the last 1,000" scenario:"late-retries" check:"once" seeds:"3"`
 	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once" storm:"storm-at-most-once"`
 	SpreadsKeys          bool `breaks:"Q4: events with the same key go to different partitions" scenario:"calm" check:"ordered" seeds:"3"`
 	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
-	ServesUnreplicated   bool `breaks:"Q2: consumers get events that some copies lack, and skip those that replace them" scenario:"storm" check:"processed" seeds:"60"`
+	ServesUnreplicated   bool `breaks:"Q2: consumers read unreplicated events, and after a failover skip the events that replace them" scenario:"storm" check:"processed" seeds:"60"`
 	RenumbersRetries     bool `breaks:"Q3: a producer sends an event again under a new sequence number" scenario:"storm" check:"once" seeds:"20"`
-	AcknowledgesDeposed  bool `breaks:"Q1: a replaced primary acknowledges an event once the log of its successor is safe up to that offset" scenario:"deposed-primary" check:"acknowledged-events" seeds:"20"`
+	AcknowledgesDeposed  bool `breaks:"Q1: a replaced primary acknowledges an event because its successor has committed the same offset" scenario:"deposed-primary" check:"acknowledged-events" seeds:"20"`
 	ReusesNumbers        bool `breaks:"Q1: after a send that timed out, a producer gives the next event the same sequence number" scenario:"storm" check:"acknowledged-events" seeds:"20"`
 }
 

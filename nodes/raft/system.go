@@ -49,7 +49,7 @@ var System = &scenarios.System{
 
 type settings struct {
 	Reads         string        `default:"quorum" draw:"log quorum quorum lease lease" choices:"log quorum lease local" help:"how reads are kept fresh: log and quorum ask a majority, lease relies on clocks, local can be stale"`
-	Lease         time.Duration `default:"900ms" draw:"270ms 900ms" min:"1ms" help:"how long the leader answers reads alone; must be below election-min, with a margin for clock drift"`
+	Lease         time.Duration `default:"900ms" draw:"270ms 900ms" min:"1ms" help:"how long the leader answers reads without asking a majority; must be below election-min, with a margin for clock drift"`
 	Followers     string        `default:"redirect" draw:"redirect forward" choices:"redirect forward" help:"how a follower handles a request: it names the leader to the client, or forwards the request"`
 	ElectionMin   time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"shortest election timeout; a lower value speeds up failover, but causes needless elections"`
 	ElectionMax   time.Duration `default:"2s" draw:"600ms 1500ms" min:"1ms" help:"longest election timeout; a wider range causes fewer split votes"`

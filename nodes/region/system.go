@@ -65,7 +65,7 @@ type settings struct {
 	Backup   time.Duration `default:"30s" draw:"500ms 2s" min:"100ms" help:"with prepared=cold: time between two backups"`
 	Starts   time.Duration `default:"1m" draw:"0s 1s" min:"0s" help:"with prepared=cold: time to start the servers of a region and load the backup"`
 	TTL      time.Duration `default:"30s" draw:"200ms 1s" min:"0s" help:"how long customers use an answer of dns"`
-	Silence  time.Duration `default:"10s" draw:"1s 2s" min:"1s" help:"silence after which dns takes a region for lost"`
+	Silence  time.Duration `default:"10s" draw:"1s 2s" min:"1s" help:"silence after which dns declares a region lost"`
 	Lease    time.Duration `default:"5s" draw:"500ms 1s" min:"500ms" help:"how long a region may sell without hearing from dns"`
 	Pieces   int           `default:"10000" min:"1" help:"stock of each product"`
 	Distance time.Duration `default:"40ms" draw:"5ms 40ms" min:"0s" help:"time that a message needs from one region to the other"`

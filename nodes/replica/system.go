@@ -88,7 +88,7 @@ type mutants struct {
 	IgnoresOldTokens       bool `breaks:"P3: ignores session tokens from before a failover" scenario:"failover-sessions" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
 	AnswersAfterWait       bool `breaks:"P3: a lagging replica waits, then answers with stale data" scenario:"own-post-token" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
 	PromisesBeforeSync     bool `breaks:"P9: a server promises a new epoch before that is on its disk" scenario:"storm" check:"persistence" seeds:"10"`
-	CountsDivergentLog     bool `breaks:"P2: the primary takes the length of a replica's log for an acknowledgement, although its entries differ" scenario:"divergent-tail" check:"acknowledged-writes" seeds:"5"`
+	CountsDivergentLog     bool `breaks:"P2: the primary counts a replica's log as an acknowledgement by its length, although the entries differ" scenario:"divergent-tail" check:"acknowledged-writes" seeds:"5"`
 }
 
 // counts become the measures of a run.

@@ -65,8 +65,8 @@ type settings struct {
 	Recovery      string        `default:"forward" draw:"forward backward" choices:"forward backward" help:"what a coordinator does with open sagas after a restart: go on, or cancel them"`
 	Patience      time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long a coordinator waits for a service before it cancels the order"`
 	Pieces        int           `default:"1000" draw:"10 1000" min:"0" help:"stock of each product"`
-	Declined      uint64        `default:"10" draw:"3 10" help:"one payment in this number is declined; 0 means none"`
-	Undeliverable uint64        `default:"20" draw:"4 20" help:"one order in this number cannot be shipped; 0 means none"`
+	Declined      uint64        `default:"10" draw:"3 10" help:"one in N payments is declined; 0 means none"`
+	Undeliverable uint64        `default:"20" draw:"4 20" help:"one in N orders cannot be shipped; 0 means none"`
 	Takes         sim.Dist      `default:"20ms" draw:"2ms 20ms" help:"how long a service waits for its warehouse, bank or carrier"`
 	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long nodes wait for an answer before they ask again"`

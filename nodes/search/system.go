@@ -50,7 +50,7 @@ type settings struct {
 	Replicas   int           `default:"2" draw:"1 2" min:"0" help:"copies of each shard besides the primary"`
 	Refresh    time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"interval at which new documents become visible to searches"`
 	Beat       time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of the master"`
-	Silence    time.Duration `default:"600ms" draw:"400ms 600ms" min:"10ms" help:"silence after which a server or the master is taken for dead"`
+	Silence    time.Duration `default:"600ms" draw:"400ms 600ms" min:"10ms" help:"silence after which a server or the master counts as dead"`
 	Work       time.Duration `default:"200us" min:"0s" help:"CPU time to index a document"`
 	SearchWork time.Duration `default:"500us" min:"0s" help:"CPU time to search a shard"`
 	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
@@ -62,8 +62,8 @@ type mutants struct {
 	ObeysOldPrimaries      bool `breaks:"S1: a copy accepts writes of a primary that was replaced" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
 	PromotesAnyCopy        bool `breaks:"S1: a server without all documents can become a primary" scenario:"last-copy" check:"acknowledged-writes" seeds:"20"`
 	FollowsTwoMasters      bool `breaks:"S1: a server that sees both sides of a partition obeys a master on each side" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
-	IgnoresRivals          bool `breaks:"progress: a server does not learn the terms of the candidates that it rejects, so it cannot win their votes" scenario:"rivals" check:"objectives" seeds:"5"`
-	AcknowledgesUnreported bool `breaks:"S1: a primary acknowledges a write that a copy has missed, before the master has removed that copy" scenario:"storm" check:"acknowledged-writes" seeds:"20"`
+	IgnoresRivals          bool `breaks:"progress: a server ignores the higher terms of candidates that it rejects, so it never wins their votes" scenario:"rivals" check:"objectives" seeds:"5"`
+	AcknowledgesUnreported bool `breaks:"S1: a copy misses a write, and the primary acknowledges it before the master has removed that copy" scenario:"storm" check:"acknowledged-writes" seeds:"20"`
 	ForgetsOwnVote         bool `breaks:"S1: a candidate does not remember its vote for itself, and can vote for a rival in the same term" scenario:"twin-candidates" check:"acknowledged-writes" seeds:"100"`
 }
 

@@ -58,8 +58,8 @@ type settings struct {
 	Session time.Duration `default:"2s" draw:"200ms 500ms 2s" min:"100ms" help:"silence after which a session expires and its locks are released"`
 	Fencing bool          `default:"true" help:"the resource behind a lock refuses holders that are older than the last one"`
 	Herd    bool          `default:"false" draw:"false true" help:"clients that wait for a lock all watch its holder, instead of the client before them"`
-	Tick    time.Duration `default:"100ms" min:"1ms" help:"interval between signs of life, and timeout in elections; must exceed two round trips"`
-	Silence time.Duration `default:"400ms" min:"10ms" help:"silence after which a follower and its leader give each other up"`
+	Tick    time.Duration `default:"100ms" min:"1ms" help:"interval between heartbeats, and timeout in elections; must exceed two round trips"`
+	Silence time.Duration `default:"400ms" min:"10ms" help:"silence after which a follower and its leader disconnect"`
 	LogKeep uint64        `default:"200" draw:"1 5 60" min:"1" help:"number of log entries kept for servers that are behind; a server further behind copies all data"`
 	Work    time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
 	Fsync   time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
@@ -73,7 +73,7 @@ type mutants struct {
 	StrandsFollowers       bool `breaks:"Z8: a connected follower that falls behind the kept log gets no copy" scenario:"slow-follower" check:"catch-up" seeds:"5" knobs:"log-keep=5"`
 	IgnoresTokens          bool `breaks:"Z9: the resource does not compare fencing tokens" scenario:"paused-holder-fenced" check:"one-writer" seeds:"10" storm:"storm-locks"`
 	ForgetsTokens          bool `breaks:"Z9: the resource forgets the newest token when it restarts" scenario:"resource-restarts" check:"one-writer" seeds:"20" storm:"storm-locks"`
-	LeavesOrphans          bool `breaks:"progress: after a lost answer, a client keeps a key alive that it does not know of, and blocks the lock" scenario:"lock-lost-answer" check:"progress" seeds:"5" storm:"storm-locks"`
+	LeavesOrphans          bool `breaks:"progress: a client does not learn that its key was created, so that key blocks the lock" scenario:"lock-lost-answer" check:"progress" seeds:"5" storm:"storm-locks"`
 	CommitsInherited       bool `breaks:"Z4: a new leader commits its old entries before a majority has them (ZOOKEEPER-3911)" scenario:"brief-leader" check:"leader-completeness" seeds:"5"`
 	AcknowledgesHistory    bool `breaks:"Z5: a follower acknowledges the history of a new leader before it is on its disk (ZOOKEEPER-4646)" scenario:"storm" check:"persistence" seeds:"40"`
 	CountsOldEntries       bool `breaks:"Z4: a leader commits entries of older epochs by counting their copies (Ongaro, section 3.6.2)" scenario:"half-a-history" check:"leader-completeness" seeds:"3"`

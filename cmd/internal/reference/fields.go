@@ -52,7 +52,7 @@ func Inside(path string) (list []Field) {
 var Fields = []Field{
 	{"scenario", Required, "its name: letters, digits, hyphens, underscores and dots"},
 	{"shows", "", "a sentence for lists and reports"},
-	{"tags", "", "a list of topics, by which list and explain find it"},
+	{"tags", "", "a list of topics, by which orrery list and orrery explain find the scenario"},
 	{"system", "", "the system to run, such as raft; required unless the file describes an application or a program"},
 	{"nodes", "from the system", "the number of servers"},
 	{"knobs", "", "settings of the system, such as {reads: quorum}"},
@@ -64,8 +64,8 @@ var Fields = []Field{
 	{"checks", "all that apply", "a list of the checks that judge a run"},
 	{"objectives", "", `a list of limits, such as "p(95) < 500ms during faults" or "failed < 1% for web.buy"`},
 	{"run", "30s", "the virtual time after which all faults end"},
-	{"start", "0s, or when client programs are ready", "the time from which faults, storm and run count"},
-	{"settle", "5s", "how long clients go on after that, so that checks see whether the system recovers"},
+	{"start", "0s, or when client programs are ready", "the time from which the fields faults, storm and run are counted"},
+	{"settle", "5s", "how long clients go on after the faults, so that checks see whether the system recovers"},
 	{"expect", "ok", "the outcome that counts as success: ok, violated, unknown, stuck or crashed"},
 	{"check", "", "the check that must fail, if expect is violated or stuck"},
 	{"seed", "1", "the seed of a run without --seed"},
@@ -110,7 +110,7 @@ var Fields = []Field{
 	{"storm.for", span(faults.DefaultStorm.MinDuration, faults.DefaultStorm.MaxDuration), "how long a fault lasts, or a range"},
 
 	{"storm.budget.down", "", "servers that are crashed, paused or cut off at once: none, minority, all or a number"},
-	{"storm.budget.power-loss", "", "the same limit while servers are without power, if it is higher"},
+	{"storm.budget.power-loss", "", "a higher limit than down, for servers that lose power"},
 	{"storm.budget.recover", "", "how long a server still counts as down after its fault, such as 1s"},
 	{"storm.budget.loss", "", "messages that are lost, duplicated, reordered or corrupted, together, such as 20%"},
 	{"storm.budget.delay", "", "the added latency of messages, such as 100ms"},
@@ -132,7 +132,7 @@ var Fields = []Field{
 
 	{"lesson.steps.story", "", "the situation, before the question"},
 	{"lesson.steps.ask", Required, "the question"},
-	{"lesson.steps.choices", Required, `a list of answers; the right one says what the run must show: "No: stale-reads = 0"`},
+	{"lesson.steps.choices", Required, `a list of answers; the right one ends with a condition on the run: "No: stale-reads = 0"`},
 	{"lesson.steps.answer", Required, "the result; braces insert a number of the run, such as {stale-reads}"},
 	{"lesson.steps.why", "", "the explanation, which can have such numbers too"},
 	{"lesson.steps.published", "", "a number from the literature, with its address"},
@@ -147,13 +147,13 @@ var Fields = []Field{
 	{"published.kind", Required, "how the authors got their numbers: measured, idealised or told"},
 	{"published.fitted", Required, "which settings were chosen to meet which number, in words"},
 	{"published.cure", "", "a scenario in which the same fault does little harm"},
-	{"published.second", "1s", "the time that a second of the run stands for"},
+	{"published.second", "1s", "the real time that one second of the run stands for"},
 	{"published.numbers", Required, "a list of the numbers to compare"},
 
 	{"published.numbers.means", Required, "the meaning of the number, in words"},
-	{"published.numbers.of", Required, `the number of the run, such as lost-writes or "failed during faults"`},
+	{"published.numbers.of", Required, `the measured number, such as lost-writes or "failed during faults"`},
 	{"published.numbers.value", Required, "the published value"},
-	{"published.numbers.band", Required, "the measured values that agree with it, such as 1000-1250"},
+	{"published.numbers.band", Required, "the range of measured values that count as a match, such as 1000-1250"},
 	{"published.numbers.fitted", "false", "whether a setting was chosen to meet it"},
 }
 

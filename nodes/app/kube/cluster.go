@@ -21,9 +21,9 @@ type Config struct {
 	Machines  int           `default:"3" min:"1" max:"100" help:"number of machines that run pods"`
 	Sync      time.Duration `default:"500ms" min:"10ms" help:"time between the reports of a machine, and between the decisions of the control plane"`
 	Readiness time.Duration `default:"10s" min:"100ms" help:"time between two probes that ask whether a pod is ready"`
-	Grace     time.Duration `default:"50s" min:"1s" help:"silence after which a machine is taken for lost"`
+	Grace     time.Duration `default:"50s" min:"1s" help:"silence after which a machine counts as lost"`
 	Evict     time.Duration `default:"5m" min:"0s" help:"time after which the pods of a lost machine are replaced"`
-	Window    time.Duration `default:"5m" min:"0s" help:"the autoscaler removes pods only if they were not needed for so long"`
+	Window    time.Duration `default:"5m" min:"0s" help:"how long pods must be unneeded before the autoscaler removes them"`
 	Lag       time.Duration `default:"0s" min:"0s" help:"time until proxies follow a change of the endpoints; rounded up to sync"`
 }
 

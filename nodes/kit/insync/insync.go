@@ -32,7 +32,7 @@ type Config[E comparable] struct {
 	Master string // what the system calls its master
 
 	Beat    time.Duration // interval between the heartbeats of the master
-	Silence time.Duration // after which a server or the master is taken for dead
+	Silence time.Duration // after which a server or the master counts as dead
 	Timeout time.Duration // of a request to another server
 
 	// Unclean lets a server become a primary that does not have all writes, if no other is left.
