@@ -18,8 +18,11 @@ type sentence struct {
 }
 
 // sentences returns the prose of a file, without code, tables of output and identifiers.
-func (f *file) sentences(r *repo) []sentence {
-	var c collector
+func (f *file) sentences(r *repo) []sentence { return f.proseCutAt(r, sentenceEnd) }
+
+// proseCutAt returns the prose of a file in pieces. Each piece ends with its paragraph, or with a match of end.
+func (f *file) proseCutAt(r *repo, end *regexp.Regexp) []sentence {
+	c := collector{end: end}
 	switch path.Ext(f.path) {
 	case ".go":
 		if f.syntax != nil {
@@ -48,6 +51,7 @@ var (
 
 // A collector joins the lines of a paragraph and cuts it into sentences.
 type collector struct {
+	end       *regexp.Regexp // of a sentence
 	found     []sentence
 	paragraph string
 	starts    []int // offset in paragraph at which each line starts
@@ -72,12 +76,12 @@ func (c *collector) flush() {
 		}
 	}
 	from := 0
-	for _, end := range sentenceEnd.FindAllStringIndex(c.paragraph, -1) {
+	for _, end := range c.end.FindAllStringIndex(c.paragraph, -1) {
 		cut(from, end[1])
 		from = end[1]
 	}
 	cut(from, len(c.paragraph))
-	*c = collector{found: c.found}
+	*c = collector{end: c.end, found: c.found}
 }
 
 // goFile collects comments, and string constants that read like sentences.

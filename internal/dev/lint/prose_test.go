@@ -4,6 +4,7 @@ import (
 	"flag"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -14,6 +15,9 @@ var (
 	onlyManual    = flag.Bool("sentences.manual", false, "draw only from the README and the pages in docs")
 	sentenceSeed  = flag.Uint64("sentences.seed", 0, "draw the same sentences again")
 )
+
+// fullStop ends a sentence that is read aloud. A colon would also cut `for: 5s` in two, and so would the dot of an initial.
+var fullStop = regexp.MustCompile(`\S\S\S[.!?]["')]?\s+|\s[^A-Z(\s]\S?[.!?]\s+`)
 
 // TestSentences prints random sentences of help texts, documents and comments.
 func TestSentences(t *testing.T) {
@@ -33,7 +37,7 @@ func TestSentences(t *testing.T) {
 		if *onlyManual && !f.isManual() {
 			continue
 		}
-		for _, s := range f.sentences(r) {
+		for _, s := range f.proseCutAt(r, fullStop) {
 			if len(strings.Fields(s.text)) >= 6 {
 				all = append(all, place{f.path, s})
 			}
