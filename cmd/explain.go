@@ -25,7 +25,7 @@ func (p program) explainCommand() *cobra.Command {
 of a scenario file. For any other term, list the scenarios that show it. Without a term, list everything that has an explanation.`,
 		Example: p.examples(
 			example{"explain dense", "what a word means"},
-			example{"explain raft", "what a system guarantees and survives"},
+			example{"explain raft", "what a system promises and survives"},
 			example{"explain isolate", "what a fault does"},
 			example{"explain scenario", "the fields of a scenario file"},
 			example{"explain thundering herd", "scenarios that show it"},

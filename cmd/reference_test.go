@@ -119,7 +119,9 @@ func (p *manualPage) fields(path string) {
 	}
 	p.table("field | default | meaning", rows)
 	for _, f := range reference.Inside(path) {
-		p.fields(f.Path)
+		if f.Path != "storm" { // it has a page of its own
+			p.fields(f.Path)
+		}
 	}
 }
 
@@ -163,7 +165,7 @@ func (p *manualPage) serviceKeys() (keys []string) {
 // application takes all settings from the knobs of parsed files, so none can be missing.
 func (p *manualPage) application() {
 	app := p.described("app", p.serviceKeys()...)
-	p.say("## Settings of a service\n\nThey stand in a service, or in `defaults`.")
+	p.say("## Settings of a service\n\nWrite them in a service, or in `defaults`.")
 	p.knobs(app.Knobs, "defaults.")
 
 	const file = "scenario: a\nusers: {web.get: 1/s}\nkubernetes: {}\n" +
@@ -225,7 +227,7 @@ func (p *manualPage) faults() {
 		p.say("### %s\n\n`%s`, as in `%s`", e.Name, e.Syntax, e.Example)
 		text := e.Doc
 		if e.Undo != "" {
-			text += " When it ends, " + e.Undo + "."
+			text += " When the fault ends, " + e.Undo + "."
 		}
 		p.say("%s", plainMarkdown.Replace(text))
 	}
@@ -256,11 +258,17 @@ func (p *manualPage) checks() {
 		section(s.Name, s.Checks)
 	}
 	var ofHistories []scenarios.Check
+	var inSessions []string
 	for _, c := range historyChecks(checker.Model{}) {
 		name, _, _ := strings.Cut(c.Name(), "(")
+		if level, ok := strings.CutPrefix(name, "strong-session-"); ok {
+			inSessions = append(inSessions, "`"+level+"`")
+			continue
+		}
 		ofHistories = append(ofHistories, scenarios.Check{Name: name, Claim: c.Doc()})
 	}
 	section("Recorded histories: `orrery check --check NAME`", ofHistories)
+	p.say("`strong-session-LEVEL` also respects the order of each client's transactions. The levels are %s.", strings.Join(inSessions, ", "))
 	p.say("## Models\n\nA model says which answers are correct, for the check `linearizable`.")
 	for _, m := range checker.Models {
 		p.say("`%s`: %s", m.Name, plainMarkdown.Replace(m.Doc))
@@ -274,7 +282,7 @@ func (p *manualPage) checks() {
 
 func (p *manualPage) systems() {
 	p.say("A knob is a setting (`--knob NAME=VALUE`). A mutant is an injected bug that a check must catch (`--mutant NAME`).")
-	p.say("`orrery explain SYSTEM` also has the protocol, its guarantees, and what each scenario shows.")
+	p.say("A label such as R8 names the promise that a mutant breaks. `orrery explain SYSTEM` lists these, and describes the protocol.")
 	for _, s := range installed.systems {
 		p.say("## %s\n\n`%[1]s`: %s", s.Name, plainMarkdown.Replace(s.Claim()))
 		if names := s.ScenarioNames(); len(names) > 0 {

@@ -8,6 +8,7 @@ import (
 	"go/ast"
 	"go/token"
 	"io"
+	"path"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -97,16 +98,17 @@ var ownEncodings = map[reflect.Type][][]string{
 	},
 }
 
-// jsonPage describes Go types as JSON. The meaning of a key is the comment of its field.
+// jsonPage describes Go types as JSON. The meaning of a key is the comment of its field, or its entry in jsonNotes.
 type jsonPage struct {
 	*manualPage
 	objects  []reflect.Type               // in the order of their first use
 	comments map[string]map[string]string // by import path, and then by Type or Type.Field
+	noted    []string                     // the keys of jsonNotes that were used
 }
 
 func (p *manualPage) json() {
 	page := &jsonPage{manualPage: p, comments: map[string]map[string]string{}}
-	p.say("With `--json`, a command prints one value to the standard output. Later releases can add keys, and keep these.")
+	p.say("With `--json`, a command prints one value to the standard output. Later releases keep these keys, and can add more.")
 	p.say("An optional key is left out if its value is empty or zero. An empty list can be `null`.")
 	var rows [][]string
 	for _, c := range installed.command(io.Discard).Commands() {
@@ -125,8 +127,30 @@ func (p *manualPage) json() {
 		if about, _, _ := strings.Cut(page.comment(t, t.Name()), "\n\n"); about != "" {
 			p.doc(about)
 		}
-		p.table("key | type | notes", page.keys(t))
+		p.table("key | type | notes", page.ownKeys(t))
 	}
+	for name := range jsonNotes {
+		if !slices.Contains(page.noted, name) {
+			p.t.Errorf("jsonNotes has %s, which no command prints", name)
+		}
+	}
+}
+
+// ownKeys returns the keys of a struct. If it embeds a type that has a section, a link replaces the keys of that type.
+func (p *jsonPage) ownKeys(t reflect.Type) [][]string {
+	rows := p.keys(t)
+	for f := range t.Fields() {
+		inner := f.Type
+		if inner.Kind() == reflect.Pointer {
+			inner = inner.Elem()
+		}
+		if f.Anonymous && f.Tag.Get("json") == "" && slices.Contains(p.objects, inner) {
+			p.say("It has all keys of %s, and these:", p.kind(inner))
+			inherited := p.keys(inner)
+			rows = slices.DeleteFunc(rows, func(row []string) bool { return containsRow(inherited, row) })
+		}
+	}
+	return rows
 }
 
 // kind returns the JSON type of a Go type. For a struct, it is a link to its section.
@@ -188,6 +212,11 @@ var goDocLink = regexp.MustCompile(`\[([\w.]+)\]`)
 
 // comment returns the comment of a type or a field in the package of t.
 func (p *jsonPage) comment(t reflect.Type, name string) string {
+	key := path.Base(t.PkgPath()) + "." + name
+	if note, ok := jsonNotes[key]; ok {
+		p.noted = append(p.noted, key)
+		return note
+	}
 	if p.comments[t.PkgPath()] == nil {
 		p.comments[t.PkgPath()] = p.readComments(strings.TrimPrefix(t.PkgPath(), "github.com/orrery-sim/orrery/"))
 	}

@@ -48,7 +48,7 @@ var Glossary = []Word{
 	{"fault", "Something that Orrery breaks during a run: a machine, a link, a disk or a clock.", "reference/faults.md"},
 	{"harm", "The damage to clients in a run: lost writes, stale reads, failed operations and outages. " +
 		"A run can have harm and still be ok.", "concepts/numbers.md"},
-	{"hash", "A fingerprint of all events of a run. Two runs with the same hash did the same.", "start/first-run.md"},
+	{"hash", "A fingerprint of all events of a run. Runs with the same hash had the same events.", "start/first-run.md"},
 	{"history", "The list of all operations of a run, with their times and answers.", "guides/check-your-system.md"},
 	{"knob", "A named setting of a system, such as a timeout. Change it with --knob NAME=VALUE. " +
 		"Each environment variable in the scenario of a program is a knob too.", "reference/systems.md"},
@@ -67,11 +67,11 @@ var Glossary = []Word{
 		"It succeeds, fails, or has an unknown outcome.", "concepts/numbers.md"},
 	{"outage", "More than 250 ms in which no operation succeeds, and at least one fails or times out.", "concepts/numbers.md"},
 	{"phase", "A part of a run in which the same faults are active.", "concepts/numbers.md"},
-	{"promise", "A system's statement that a check must pass with certain settings, such as \"r + w > nodes\". " +
-		"Dense storms and the shrinker use only such settings.", "guides/own-checks.md"},
+	{"promise", "A guarantee that a system gives, and that a check tests. A promise can depend on settings, such as \"r + w > nodes\". " +
+		"Dense storms and the shrinker use only settings with which it holds.", "guides/own-checks.md"},
 	{"proof", "A sweep of new seeds that all pass and could all have failed. " +
 		"It limits the share of failing seeds, with 95% confidence. It is not a mathematical proof.", "guides/prove.md"},
-	{"role", "A name for the servers that now have a certain job, such as leader. Faults can aim at a role.", "reference/faults.md"},
+	{"role", "A name for the servers that have a certain job, such as leader. Faults can aim at a role.", "reference/faults.md"},
 	{"run", "One execution of a scenario with one seed.", "start/first-run.md"},
 	{"safety check", "A check that judges data, and not speed or recovery. " +
 		"If a run has safety checks and tests none of them, it is unknown.", "concepts/evidence.md"},
