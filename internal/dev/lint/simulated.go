@@ -18,7 +18,7 @@ const stepped = "sim/... faults/... nodes/... scenarios/workload/... internal/im
 // notHosting leaves out the packages in nodes that build programs and start installed servers. They work with the real machine.
 const notHosting = "!nodes/program/internal/deploy !nodes/program/internal/installed !nodes/program/internal/standin " +
 	"!nodes/program/internal/collector !nodes/program/internal/cover !nodes/program/internal/gomodule " +
-	"!nodes/program/internal/cache"
+	"!nodes/program/internal/cache !nodes/program/internal/toolchain"
 
 var simulatedRules = []rule{
 	{"clock", "simulated code must use its node's clock: a run that reads the wall clock is different each time", banned("clock")},

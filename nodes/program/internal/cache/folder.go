@@ -64,6 +64,14 @@ func (a Area) Folder(name string, fill func(dir string) error) (string, error) {
 	return "", fmt.Errorf("the cache has lost %s just after it was written\nhint: check the disk", path)
 }
 
+// Discard removes a folder that is whole, but of no use. If that fails, [Area.Find] finds it again.
+func (a Area) Discard(name string) {
+	if path, err := a.path(name); err == nil {
+		release(path)
+		_ = discard(path)
+	}
+}
+
 // Scratch is a folder for the temporary files of one step.
 type Scratch struct {
 	Dir string

@@ -8,7 +8,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -16,6 +15,8 @@ import (
 	"sync"
 
 	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/nodes/program/internal/cache"
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 )
 
 // Program has the counters of one program. The zero value has none.
@@ -37,11 +38,22 @@ const (
 	counterSize = 4
 )
 
-// Edit returns a file of a package with counters. Its lines keep their numbers.
-func (p *Program) Edit(importPath, path string) ([]byte, error) {
-	text, err := annotated(path)
+// Edit adds counters to all files of a program. Their lines keep their numbers. It forgets the files of earlier calls.
+func (p *Program) Edit(g *toolchain.Go, files []toolchain.File) (err error) {
+	p.Blocks, p.files = nil, nil
+	for i, f := range files {
+		if files[i].Text, err = p.add(g, f); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *Program) add(g *toolchain.Go, f toolchain.File) ([]byte, error) {
+	importPath, path := f.ImportPath, f.Path
+	text, err := annotated(g, f)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("go tool cover, for %s: %w", path, err)
 	}
 	_, text, _ = strings.Cut(text, "\n") // a line directive with the path on this machine
 	end := strings.LastIndex(text, "\nvar "+variable+" = struct")
@@ -63,30 +75,25 @@ func (p *Program) Edit(importPath, path string) ([]byte, error) {
 const variable = "orreryCounters_"
 
 // annotated returns the output of go tool cover. It is cached, because each worker of a sweep needs it for each file.
-func annotated(path string) (string, error) {
-	source, err := os.ReadFile(path)
+func annotated(g *toolchain.Go, f toolchain.File) (string, error) {
+	entry := fmt.Sprintf("%x", sha256.Sum256(append([]byte(g.GOVERSION+"\n"), f.Text...)))
+	if old, ok := cache.Cover.Read(entry); ok {
+		return string(old), nil
+	}
+	scratch, err := cache.Cover.Scratch()
 	if err != nil {
 		return "", err
 	}
-	cache, err := os.UserCacheDir()
+	defer scratch.Remove()
+	copied := filepath.Join(scratch.Dir, filepath.Base(f.Path)) // the user's file may have changed since it was read
+	if err := os.WriteFile(copied, toolchain.Unix(f.Text), 0o644); err != nil {
+		return "", err
+	}
+	out, err := g.With("GOOS=", "GOARCH=").Run("tool", "cover", "-mode=set", "-var="+variable, copied)
 	if err != nil {
 		return "", err
 	}
-	cached := filepath.Join(cache, "orrery", "cover", fmt.Sprintf("%x", sha256.Sum256([]byte(path))))
-	digest := fmt.Sprintf("%x", sha256.Sum256(source)) // at its end, so that a file which is still being written does not count
-	if old, err := os.ReadFile(cached); err == nil && bytes.HasSuffix(old, []byte(digest)) {
-		return string(old[:len(old)-len(digest)]), nil
-	}
-	var problems strings.Builder
-	c := exec.Command("go", "tool", "cover", "-mode=set", "-var="+variable, path)
-	c.Dir, c.Stderr = filepath.Dir(path), &problems
-	out, err := c.Output()
-	if err != nil {
-		return "", fmt.Errorf("go tool cover: %w: %s", err, strings.TrimSpace(problems.String()))
-	}
-	if os.MkdirAll(filepath.Dir(cached), 0o755) == nil {
-		_ = os.WriteFile(cached, append(out, digest...), 0o644) // without it, the next build takes longer
-	}
+	_ = cache.Cover.Write(entry, out) // without it, the next build takes longer
 	return string(out), nil
 }
 

@@ -199,11 +199,16 @@ func (d *Deployment) Extend(s *scenarios.System) {
 	}
 }
 
-// Identify sets the digest of a system, and lets it build other versions. The kinds must be built.
+// Identify sets the digest of a system, gives it the notes of the builds, and lets it build other versions. The kinds must be built.
 func Identify(s *scenarios.System, kinds ...*Kind) {
 	var digests []string
 	for _, k := range kinds {
 		digests = append(digests, k.digests()...)
+		for _, note := range slices.Concat(k.Program.notes(), k.Upgrade.notes()) {
+			if !slices.Contains(s.Notes, note) {
+				s.Notes = append(s.Notes, note)
+			}
+		}
 	}
 	if s.Code = digests[0]; len(digests) > 1 {
 		s.Code = identity.Digest(digests...)

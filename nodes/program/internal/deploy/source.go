@@ -51,6 +51,17 @@ func (s *Source) Build(tags []string) (err error) {
 // isOwn reports whether the program is a folder or a file of the user.
 func (s *Source) isOwn() bool { return s.Version == "" && s.standIn == nil }
 
+// notes returns what a report says about the build of a program, which may be nil.
+func (s *Source) notes() (notes []string) {
+	if s == nil {
+		return nil
+	}
+	for _, note := range s.code.Notes {
+		notes = append(notes, "the program "+s.Path+" "+note)
+	}
+	return notes
+}
+
 // HasNetwork reports whether the built program can open connections.
 func (s *Source) HasNetwork() bool { return s.code.HasNetwork() }
 

@@ -8,13 +8,15 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/result/identity"
+	"github.com/orrery-sim/orrery/nodes/program/internal/cache"
 )
 
 var exactVersion = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?(\+incompatible)?$`)
@@ -40,27 +42,31 @@ func Folder(pkg, version string) (string, error) {
 	if err := CheckVersion(version); err != nil {
 		return "", err
 	}
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return "", fmt.Errorf("no folder for the source of %s: %w", pkg, err)
-	}
-	cache = filepath.Join(cache, "orrery", "sources")
-	copyOf := func(module string) string { return filepath.Join(cache, filepath.FromSlash(module)+"@"+version) }
-	folderIn := func(module string) string { return filepath.Join(copyOf(module), strings.TrimPrefix(pkg, module)) }
 	for _, module := range candidates(pkg) {
-		if _, err := os.Stat(folderIn(module)); err == nil {
-			return folderIn(module), nil
+		if dir, ok := cache.Sources.Find(entryOf(module, version)); ok {
+			folder := filepath.Join(dir, strings.TrimPrefix(pkg, module))
+			if _, err := os.Stat(folder); err == nil {
+				return folder, nil
+			}
 		}
 	}
-	if err := os.MkdirAll(cache, 0o755); err != nil {
-		return "", err
-	}
-	fmt.Fprintf(os.Stderr, "downloading %s@%s\n", pkg, version)
-	m, err := download(cache, pkg, version)
+	outside, err := cache.Sources.Scratch()
 	if err != nil {
 		return "", err
 	}
-	return folderIn(m.Path), m.copyTo(copyOf(m.Path))
+	defer outside.Remove()
+	fmt.Fprintf(os.Stderr, "downloading %s@%s\n", pkg, version)
+	m, err := download(outside.Dir, pkg, version)
+	if err != nil {
+		return "", err
+	}
+	dir, err := cache.Sources.Folder(entryOf(m.Path, version), m.copyTo)
+	return filepath.Join(dir, strings.TrimPrefix(pkg, m.Path)), err
+}
+
+// entryOf returns the name of a module in the cache. The digest tells paths apart even if the file system ignores the case.
+func entryOf(module, version string) string {
+	return path.Base(module) + "-" + version + "-" + identity.Digest(module, version)
 }
 
 // candidates returns the modules that can contain a package, the longest path first.
@@ -97,24 +103,13 @@ func download(dir, pkg, version string) (module, error) {
 	return module{}, fmt.Errorf("cannot download %s@%s:\n  %s\n%s", pkg, version, strings.Join(refusals, "\n  "), hint)
 }
 
-// copyTo makes a main module of m. The folder appears at once, because other processes may look for it.
-func (m module) copyTo(folder string) (err error) {
-	if err := os.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
+// copyTo makes a main module of m.
+func (m module) copyTo(dir string) error {
+	if err := os.CopyFS(dir, os.DirFS(m.Dir)); err != nil {
 		return err
 	}
-	draft, err := os.MkdirTemp(filepath.Dir(folder), "new")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(draft)) }()
-	if err := os.CopyFS(draft, os.DirFS(m.Dir)); err != nil {
-		return err
-	}
-	if err := m.detach(draft); err != nil {
+	if err := m.detach(dir); err != nil {
 		return fmt.Errorf("cannot prepare %s@%s: %w", m.Path, m.Version, err)
-	}
-	if err := os.Rename(draft, folder); !errors.Is(err, fs.ErrExist) { // otherwise, another process was faster
-		return err
 	}
 	return nil
 }

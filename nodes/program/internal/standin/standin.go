@@ -12,6 +12,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/orrery-sim/orrery/nodes/program/internal/cache"
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 )
 
 // StandIn is one of the programs.
@@ -64,14 +67,11 @@ func (s *StandIn) String() string {
 
 // Folder returns the folder of the main package, in the user's cache folder. Its content never changes.
 func (s *StandIn) Folder() (string, error) {
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		return "", fmt.Errorf("no folder for stand-ins: %w", err)
-	}
 	names, _ := fs.Glob(source, "module/*.txt") // the pattern is valid
 	files, digest := map[string][]byte{}, sha256.New()
 	for _, name := range names {
 		content, _ := source.ReadFile(name) // it is embedded
+		content = toolchain.Unix(content)
 		digest.Write(content)
 		name = strings.TrimSuffix(filepath.Base(name), ".txt")
 		if program, isGo := strings.CutSuffix(name, ".go"); isGo {
@@ -79,31 +79,12 @@ func (s *StandIn) Folder() (string, error) {
 		}
 		files[name] = content
 	}
-	module := filepath.Join(cache, "orrery", "stand-ins", fmt.Sprintf("%x", digest.Sum(nil)[:8]))
-	if _, err = os.Stat(module); err != nil {
-		err = writeFolder(module, files)
-	}
-	return filepath.Join(module, s.Name), err
-}
-
-// writeFolder lets a folder appear at once, because other processes may look for it.
-func writeFolder(folder string, files map[string][]byte) (err error) {
-	if err := os.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
-		return err
-	}
-	draft, err := os.MkdirTemp(filepath.Dir(folder), "new")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(draft)) }()
-	for name, content := range files {
-		name = filepath.Join(draft, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, content, 0o644)); err != nil {
-			return err
+	module, err := cache.StandIns.Folder(fmt.Sprintf("module-%x", digest.Sum(nil)[:8]), func(dir string) (err error) {
+		for name, content := range files {
+			name = filepath.Join(dir, name)
+			err = errors.Join(err, os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, content, 0o644))
 		}
-	}
-	if err := os.Rename(draft, folder); !errors.Is(err, fs.ErrExist) { // otherwise, another process was faster
 		return err
-	}
-	return nil
+	})
+	return filepath.Join(module, s.Name), err
 }

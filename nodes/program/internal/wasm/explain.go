@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 )
 
 // A build failure names packages in two ways: before their compile errors, or because no file of theirs
@@ -12,8 +14,11 @@ import (
 var brokenPackage = regexp.MustCompile(`(?m)^# (\S+)|^\s*(?:imports |package )(\S+): build constraints exclude all Go files`)
 
 // explain adds to the output of a failed build how the program comes to import the broken package.
-func (b *linuxBuild) explain(pkg, problems string) error {
-	m := brokenPackage.FindStringSubmatch(problems)
+func (b *linuxBuild) explain(problems string) error {
+	if line := b.problemOfLibrary(problems); line != "" {
+		return &toolchain.Unadaptable{Version: b.tool.GOVERSION, Reason: line}
+	}
+	pkg, m := b.name, brokenPackage.FindStringSubmatch(problems)
 	var chain []string
 	if m != nil {
 		chain = b.importChain(m[1] + m[2])
@@ -28,9 +33,34 @@ func (b *linuxBuild) explain(pkg, problems string) error {
 		pkg, m[1]+m[2], strings.Join(chain, "\n  -> "), problems, chain[1])
 }
 
+var (
+	compileError = regexp.MustCompile(`(?m)^# (\S+)\n(.*\.(?:go|s):\d+.*)`)
+	linkError    = regexp.MustCompile(`(?m)^(?:link: )?([^\s:]+)(?:: relocation target .*|: invalid reference to .*)`)
+)
+
+// problemOfLibrary returns the first error of the compiler or the linker that is about the standard library, or "".
+func (b *linuxBuild) problemOfLibrary(problems string) string {
+	for _, m := range compileError.FindAllStringSubmatch(problems, -1) {
+		if b.isStandard(m[1]) {
+			return "package " + m[1] + " does not compile: " + m[2]
+		}
+	}
+	for _, m := range linkError.FindAllStringSubmatch(problems, -1) {
+		if pkg, _, _ := strings.Cut(m[1], "."); b.isStandard(pkg) {
+			return "it does not link: " + m[0]
+		}
+	}
+	return ""
+}
+
+func (b *linuxBuild) isStandard(importPath string) bool {
+	isUsers := func(p *listed) bool { return p.ImportPath == importPath && !p.Standard }
+	return toolchain.IsStandard(importPath) && !slices.ContainsFunc(b.all, isUsers)
+}
+
 // importChain returns the shortest chain of imports from the program to a package.
 func (b *linuxBuild) importChain(to string) []string {
-	all, err := b.list(b.target)
+	all, err := b.list(".")
 	if err != nil {
 		return nil
 	}

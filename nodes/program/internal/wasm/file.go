@@ -2,6 +2,7 @@ package wasm
 
 import (
 	"cmp"
+	"hash/fnv"
 
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -325,4 +326,10 @@ func attributesOf(f file) *sim.Attributes {
 		}
 	}
 	return nil
+}
+
+func hash(text string) uint64 {
+	h := fnv.New64a()
+	h.Write([]byte(text))
+	return h.Sum64()
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 
 	"github.com/orrery-sim/orrery/internal/base/local"
+	"github.com/orrery-sim/orrery/nodes/program/internal/cache"
 )
 
 // wazero decodes, validates and hashes all functions of a module before it looks into its cache. That would be half of a warm start, and
@@ -48,11 +49,11 @@ func outlineOf(prepared []byte, digest string) []byte {
 	return out
 }
 
-// compileIn translates a module, or finds its machine code in the folder cache. If cache is "", nothing is stored.
-func compileIn(ctx context.Context, cache string, module []byte) (machineCode, error) {
+// compileIn translates a module, or finds its machine code in a folder. If that is "", nothing is stored.
+func compileIn(ctx context.Context, dir string, module []byte) (machineCode, error) {
 	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(mostMemory >> 16).WithDebugInfoEnabled(false)
-	if cache != "" {
-		if files, err := wazero.NewCompilationCacheWithDir(cache); err == nil {
+	if dir != "" {
+		if files, err := wazero.NewCompilationCacheWithDir(dir); err == nil {
 			config = config.WithCompilationCache(files)
 		}
 	}
@@ -79,35 +80,44 @@ var refusesToTranslate = sync.OnceValue(func() bool {
 	return errors.Is(err, context.Canceled)
 })
 
-// findMachineCode reports false if the folder cache has no machine code for an outline, or only a damaged file.
-func findMachineCode(cache string, outline []byte) (machineCode, bool) {
-	if cache == "" || !refusesToTranslate() {
+// entryOf returns the name of the folder with the machine code of an outline. It need not be unique, because wazero names the file
+// in it by a hash of the outline, and by its own version and the processor.
+func entryOf(outline []byte) string {
+	return fmt.Sprintf("machine-%x-%08x", len(outline), crc32.ChecksumIEEE(outline))
+}
+
+// findMachineCode reports false if the cache has no machine code for an outline, or only a damaged file.
+func findMachineCode(outline []byte) (machineCode, bool) {
+	entry := entryOf(outline)
+	dir, ok := cache.Programs.Find(entry)
+	if !ok || !refusesToTranslate() {
 		return machineCode{}, false
 	}
-	m, err := compileIn(withoutTranslation(), cache, outline)
+	m, err := compileIn(withoutTranslation(), dir, outline)
+	if err != nil {
+		cache.Programs.Discard(entry)
+	}
 	return m, err == nil
 }
 
 // makeMachineCode translates a program, and stores the result for [findMachineCode] if it can.
-func makeMachineCode(cache string, prepared, outline []byte) (machineCode, error) {
+func makeMachineCode(prepared, outline []byte) (machineCode, error) {
 	const mostThreads = 4
 	ctx := experimental.WithCompilationWorkers(context.Background(), min(local.Cores(), mostThreads))
-	if cache == "" {
-		return compileIn(ctx, "", prepared)
-	}
 	// Other processes must never see the machine code of the outline itself.
-	private, err := os.MkdirTemp(filepath.Dir(cache), "new")
+	private, err := cache.Programs.Scratch()
 	if err != nil {
 		return compileIn(ctx, "", prepared)
 	}
-	defer func() { _ = os.RemoveAll(private) }() // a leftover does no harm
-	whole, empty := filepath.Join(private, "whole"), filepath.Join(private, "outline")
+	defer private.Remove()
+	whole, empty := filepath.Join(private.Dir, "whole"), filepath.Join(private.Dir, "outline")
 	m, err := compileIn(ctx, whole, prepared)
 	if err != nil {
 		return m, err
 	}
 	if traps, err := compileIn(ctx, empty, outline); err == nil && traps.runtime.Close(ctx) == nil {
-		_ = moveAs(whole, empty, cache) // the next start translates again
+		// After an error, the next start translates again.
+		_, _ = cache.Programs.Folder(entryOf(outline), func(dir string) error { return moveAs(whole, empty, dir) })
 	}
 	return m, nil
 }
@@ -129,10 +139,10 @@ func moveAs(from, like, to string) error {
 }
 
 // onlyFile returns the path of the file within a cache of wazero, which has a folder for each of its versions.
-func onlyFile(cache string) (string, error) {
-	names, err := fs.Glob(os.DirFS(cache), "*/*")
+func onlyFile(dir string) (string, error) {
+	names, err := fs.Glob(os.DirFS(dir), "*/*")
 	if err != nil || len(names) != 1 {
-		return "", errors.Join(err, fmt.Errorf("%d files in %s, expected one", len(names), cache))
+		return "", errors.Join(err, fmt.Errorf("%d files in %s, expected one", len(names), dir))
 	}
 	return filepath.FromSlash(names[0]), nil
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/tetratelabs/wazero"
+
+	"github.com/orrery-sim/orrery/nodes/program/internal/cache"
 )
 
 // returning is a module whose function f returns a number below 64.
@@ -30,49 +32,69 @@ func TestOutlineFindsOnlyItsOwnMachineCode(t *testing.T) {
 	if runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		t.Skip("wazero interprets programs here")
 	}
-	cache := filepath.Join(t.TempDir(), "machine")
+	useEmptyCache(t)
 	storeAndFind := func(n byte) {
 		t.Helper()
 		outline := outlineOf(returning(n), "the same digest")
 		for range 2 { // a miss must store nothing
-			if _, isStored := findMachineCode(cache, outline); isStored {
+			if _, isStored := findMachineCode(outline); isStored {
 				t.Fatalf("program %d is found before it was translated", n)
 			}
 		}
-		made, err := makeMachineCode(cache, returning(n), outline)
+		made, err := makeMachineCode(returning(n), outline)
 		if err != nil {
 			t.Fatal(err)
 		}
 		mustReturn(t, made, uint64(n))
-		found, isStored := findMachineCode(cache, outline)
+		found, isStored := findMachineCode(outline)
 		if !isStored {
 			t.Fatalf("program %d is not stored", n)
 		}
 		mustReturn(t, found, uint64(n))
 	}
 	storeAndFind(7)
-	name, err := onlyFile(cache)
+	storeAndFind(8)
+	dir, _ := cache.Programs.Find(entryOf(outlineOf(returning(7), "the same digest")))
+	name, err := onlyFile(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	storeAndFind(8)
-	if err := os.Truncate(filepath.Join(cache, name), 40); err != nil {
+	code, err := os.ReadFile(filepath.Join(dir, name))
+	if err != nil {
 		t.Fatal(err)
 	}
-	storeAndFind(7)
-	if left, err := os.ReadDir(filepath.Dir(cache)); err != nil || len(left) != 1 {
-		t.Errorf("beside the cache are %v: %v", left, err)
+	const firstOffset = 11 // after the version of wazero, whose own checksum covers only the instructions
+	code[firstOffset+int(code[6])]++
+	for _, damaged := range []string{"", string(code[:40]), string(code)} {
+		writeFile(t, filepath.Join(dir, name), damaged)
+		storeAndFind(7)
+	}
+	if left, err := os.ReadDir(filepath.Dir(filepath.Dir(dir))); err != nil || len(left) != 2 {
+		t.Errorf("the cache has %v: %v", left, err)
+	}
+}
+
+// useEmptyCache gives a test its own cache. Windows cannot remove all of it, because the process holds some files.
+func useEmptyCache(t *testing.T) {
+	dir, err := os.MkdirTemp("", "cache")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	for _, name := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
+		t.Setenv(name, dir)
 	}
 }
 
 func TestInvalidProgramIsNotStored(t *testing.T) {
-	cache, invalid := filepath.Join(t.TempDir(), "machine"), returning(7)
+	useEmptyCache(t)
+	invalid := returning(7)
 	invalid[len(invalid)-3] = opConst64 // the wrong type
 	outline := outlineOf(invalid, "")
-	if _, err := makeMachineCode(cache, invalid, outline); err == nil {
+	if _, err := makeMachineCode(invalid, outline); err == nil {
 		t.Error("the program is translated")
 	}
-	if _, isStored := findMachineCode(cache, outline); isStored {
+	if _, isStored := findMachineCode(outline); isStored {
 		t.Error("the program is found")
 	}
 }

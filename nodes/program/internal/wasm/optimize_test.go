@@ -24,11 +24,8 @@ func compileForms(t *testing.T) []byte {
 	if testing.Short() {
 		t.Skip("building a program takes too long")
 	}
-	b, _, err := newBuild("testdata/forms", "forms", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	wasm, err := b.compile("forms")
+	r, g := requestFor(t, "testdata/forms")
+	_, wasm, err := r.compile(g)
 	if err != nil {
 		t.Fatal(err)
 	}

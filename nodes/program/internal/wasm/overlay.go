@@ -15,6 +15,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 )
 
 // Programs are compiled for WebAssembly, but from the files that their packages have for Linux on x86-64 without cgo. An
@@ -37,20 +39,23 @@ var otherProcessors = []string{"mips64le", "wasm"}
 // sysUnix is the only package that keeps its files for x86-64 despite its assembly, which [withoutAssembly] replaces.
 const sysUnix = "golang.org/x/sys/unix"
 
-// A linuxBuild compiles one program.
+// A linuxBuild is one attempt to compile a program.
 type linuxBuild struct {
-	tool         toolchain
-	dir, command string   // where and how go runs
-	env          []string // of go
-	cache        string
-	target       string // the main package, as go build takes it
-	tags         []string
+	request
+	selected *toolchain.Go     // by the module
+	tool     *toolchain.Go     // the same, or its copy
+	adapted  map[string][]byte // files of its standard library
+	scratch  string            // a folder for the files of the overlay
 
 	plain   map[string]bool   // packages that keep their files for wasip1
 	changed map[string]bool   // packages that do not
 	replace map[string]string // the overlay: for each path, the file with its content, or "" to hide it
+	origins []string          // for each file in scratch, the file from which it was made
 
-	result stored // has the inputs, as they were before the compiler ran
+	all            []*listed
+	before         snapshot // of their inputs
+	wasUndisturbed bool     // no input has changed until the compiler has ended
+	result         stored
 }
 
 // listed is a package as go list prints it.
@@ -72,27 +77,31 @@ func (m *listedModule) own() bool {
 	return m == nil || m.Main || m.Replace != nil && m.Replace.Version == ""
 }
 
-// build runs go build with some flags. If that fails, the error has the output of the compiler for the Linux files.
-func (b *linuxBuild) build(flags ...string) (problems, err error) {
+// build runs go build with some flags. If that fails, it returns the output of the compiler for the Linux files.
+func (b *linuxBuild) build(flags ...string) (problems string, err error) {
 	b.plain = map[string]bool{}
 	for {
 		overlay, err := b.overlay()
 		if err != nil {
-			return nil, err
+			return "", err
 		}
-		args := slices.Concat([]string{"build", "-overlay", overlay, b.tagsFlag()}, flags, []string{b.target})
-		if _, err = run(b.dir, b.env, b.command, args...); err == nil {
-			return nil, nil
+		args := slices.Concat([]string{"build", "-overlay", overlay, b.tagsFlag()}, flags, []string{"."})
+		if _, err = b.tool.With("GOTMPDIR=" + b.scratch).Run(args...); err == nil {
+			return "", nil
 		}
-		problems = cmp.Or(problems, err)
-		before := len(b.plain)
+		problems = cmp.Or(problems, b.withOrigins(err.Error()))
+		var broken []string
 		for _, m := range brokenPackage.FindAllStringSubmatch(err.Error(), -1) {
-			if broken := m[1] + m[2]; b.changed[broken] && !slices.Contains(linuxStd, broken) {
-				b.plain[broken] = true
+			if path := m[1] + m[2]; b.changed[path] && !b.plain[path] && !slices.Contains(linuxStd, path) {
+				broken = append(broken, path)
 			}
 		}
-		if len(b.plain) == before {
+		// A compiler that was killed, or a file that was being edited, says nothing about a package.
+		if broken == nil || strings.Contains(err.Error(), "signal: ") || !b.isUndisturbed() {
 			return problems, nil
+		}
+		for _, path := range broken {
+			b.plain[path] = true
 		}
 	}
 }
@@ -105,8 +114,7 @@ func (b *linuxBuild) tagsFlag() string {
 // list returns some packages and all that they import on Linux. Each comes after its imports.
 func (b *linuxBuild) list(paths ...string) ([]*listed, error) {
 	args := []string{"list", "-e", "-deps", b.tagsFlag(), "-json=ImportPath,Dir,Standard,GoFiles,SFiles,EmbedFiles,Imports,Module"}
-	env := slices.Concat(b.env, []string{"GOOS=linux", "GOARCH=amd64", "GOAMD64=v1"})
-	out, err := run(b.dir, env, b.command, append(args, paths...)...)
+	out, err := b.tool.With("GOOS=linux", "GOARCH=amd64", "GOAMD64=v1").Run(append(args, paths...)...)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +133,7 @@ func (b *linuxBuild) list(paths ...string) ([]*listed, error) {
 func (b *linuxBuild) packages() ([]*listed, error) {
 	var all []*listed
 	seen := map[string]bool{"C": true}
-	for wanted := append([]string{b.target}, linuxStd...); len(wanted) > 0; {
+	for wanted := append([]string{"."}, linuxStd...); len(wanted) > 0; {
 		found, err := b.list(wanted...)
 		if err != nil {
 			return nil, err
@@ -151,14 +159,7 @@ func (b *linuxBuild) packages() ([]*listed, error) {
 
 // context selects files as the installed Go does for a system.
 func (b *linuxBuild) context(goos, goarch string) *build.Context {
-	c := &build.Context{GOOS: goos, GOARCH: goarch, Compiler: "gc", BuildTags: b.tags}
-	for minor := range b.tool.minor() {
-		c.ReleaseTags = append(c.ReleaseTags, fmt.Sprintf("go1.%d", minor+1))
-	}
-	c.ToolTags = slices.DeleteFunc(slices.Clone(build.Default.ToolTags), func(tag string) bool {
-		return !strings.HasPrefix(tag, "goexperiment.")
-	})
-	return c
+	return b.tool.Context(goos, goarch, b.tags)
 }
 
 // choose applies the exceptions to the files that go list has found.
@@ -168,7 +169,7 @@ func (b *linuxBuild) choose(p *listed) {
 		p.GoFiles, p.SFiles, p.Imports = found.GoFiles, found.SFiles, found.Imports
 	}
 	switch {
-	case b.plain[p.ImportPath], !p.Standard && p.Module.own() && namesWasip1(p.Dir):
+	case b.plain[p.ImportPath], !p.Standard && p.Module.own() && b.namesWasip1(p.Dir):
 		use("wasip1", "wasm")
 	case p.Standard, p.ImportPath == sysUnix:
 		p.SFiles = nil
@@ -189,53 +190,54 @@ func hasAssembly(p *listed) bool {
 	})
 }
 
-func namesWasip1(dir string) bool {
-	found, _ := build.Default.ImportDir(dir, 0)
+func (b *linuxBuild) namesWasip1(dir string) bool {
+	found, _ := b.context("linux", "amd64").ImportDir(dir, 0)
 	return slices.Contains(found.AllTags, "wasip1")
 }
 
 // overlay returns the name of the file for the flag -overlay.
-func (b *linuxBuild) overlay() (string, error) {
+func (b *linuxBuild) overlay() (name string, err error) {
 	b.replace, b.changed = map[string]string{}, map[string]bool{}
-	patched, err := b.tool.patched()
+	if b.all, err = b.packages(); err != nil {
+		return "", err
+	}
+	texts, err := b.freeze()
 	if err != nil {
 		return "", err
 	}
-	all, err := b.packages()
-	if err != nil {
-		return "", err
+	patched := map[string][]byte{}
+	for name, text := range b.adapted { // order-free: it fills a map
+		patched[b.tool.Source(name)] = text
 	}
-	if b.result.Inputs, err = b.inputsOf(all); err != nil {
-		return "", err
-	}
-	b.result.InputsDigest = b.result.Inputs.digest()
 	moved := map[string]string{} // the new folders of modules, by their old ones
-	for _, p := range all {
+	for _, p := range b.all {
 		if b.changed[p.ImportPath], err = b.differs(p); err != nil {
 			return "", err
 		}
-		if m := p.Module; b.changed[p.ImportPath] && m != nil && strings.HasPrefix(m.Dir, b.tool.GOMODCACHE) {
+		if m := p.Module; b.changed[p.ImportPath] && m != nil && b.tool.InModuleCache(m.Dir) {
 			moved[m.Dir] = ""
 		}
 	}
-	if err := b.moveModules(all, moved); err != nil {
+	if err := b.moveModules(moved); err != nil {
 		return "", err
 	}
-	for _, p := range all {
+	for _, p := range b.all {
 		to := p.Dir
 		if m := p.Module; m != nil && moved[m.Dir] != "" {
 			to = moved[m.Dir] + strings.TrimPrefix(p.Dir, m.Dir)
 		}
 		if to != p.Dir || b.changed[p.ImportPath] {
-			err = errors.Join(err, b.show(p, to, patched))
+			err = errors.Join(err, b.show(p, to, patched, texts))
+		} else if b.canChange(p) {
+			err = errors.Join(err, b.showFrozen(p, texts))
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(patched)) {
-		err = errors.Join(err, b.put(path, patched[path]))
+		err = errors.Join(err, b.put(path, path, patched[path]))
 	}
 	list, jsonErr := json.Marshal(map[string]any{"Replace": b.replace})
-	name := filepath.Join(b.cache, "overlay", fmt.Sprintf("%016x.json", hash(string(list))))
-	return name, errors.Join(err, jsonErr, write(name, list))
+	name = filepath.Join(b.scratch, "overlay.json")
+	return name, errors.Join(err, jsonErr, os.WriteFile(name, list, 0o644))
 }
 
 // native returns the files that go build would compile without an overlay.
@@ -264,16 +266,13 @@ func (b *linuxBuild) differs(p *listed) (bool, error) {
 
 // moveModules gives modules folders that exist only in the overlay, because an overlay must not change the module cache.
 // Their paths are relative, because the program contains them, and must be equal on all machines.
-func (b *linuxBuild) moveModules(all []*listed, moved map[string]string) error {
+func (b *linuxBuild) moveModules(moved map[string]string) error {
 	if len(moved) == 0 {
 		return nil
 	}
-	kind, file := "mod", b.tool.GOMOD
-	if work := b.tool.GOWORK; work != "" && work != "off" {
-		kind, file = "work", work
-	}
-	edit := []string{kind, "edit", "-print"}
-	for _, p := range all {
+	file, command := b.tool.Root()
+	edit := []string{command, "edit", "-print"}
+	for _, p := range b.all {
 		m := p.Module
 		if m == nil {
 			continue
@@ -286,15 +285,15 @@ func (b *linuxBuild) moveModules(all []*listed, moved map[string]string) error {
 		b.replace[filepath.Join(moved[m.Dir], "go.mod")] = m.GoMod
 		edit = append(edit, "-replace="+m.Path+"@"+m.Version+"=./"+folder)
 	}
-	out, err := run(b.dir, b.env, b.command, append(edit, file)...)
+	out, err := b.tool.Run(append(edit, file)...)
 	if err != nil {
 		return err
 	}
-	return b.put(file, out)
+	return b.put(file, file, out)
 }
 
 // show makes the chosen files of a package, and no others, appear in a folder. It removes from patched the files that it has used.
-func (b *linuxBuild) show(p *listed, to string, patched map[string][]byte) error {
+func (b *linuxBuild) show(p *listed, to string, patched, frozen map[string][]byte) error {
 	native, err := b.native(p.Dir)
 	if err != nil {
 		return err
@@ -303,34 +302,33 @@ func (b *linuxBuild) show(p *listed, to string, patched map[string][]byte) error
 		b.replace[filepath.Join(to, name)] = ""
 	}
 	for _, name := range p.EmbedFiles {
-		b.replace[filepath.Join(to, name)] = filepath.Join(p.Dir, name)
+		if err := b.putEmbedded(filepath.Join(to, name), filepath.Join(p.Dir, name), frozen); err != nil {
+			return err
+		}
 	}
 	for _, name := range p.GoFiles {
 		from := filepath.Join(p.Dir, name)
-		text := patched[from]
-		if text == nil && p.ImportPath != sysUnix && slices.Contains(native, name) {
-			b.replace[filepath.Join(to, name)] = from
-			continue
+		text, isPatched := patched[from]
+		delete(patched, from)
+		if !isPatched {
+			text = frozen[from]
 		}
-		if delete(patched, from); text == nil {
+		if text == nil {
 			if text, err = os.ReadFile(from); err != nil {
 				return err
 			}
 		}
-		if p.ImportPath == sysUnix {
-			text = withoutAssembly(text)
+		if isPatched || p.ImportPath == sysUnix || !slices.Contains(native, name) {
+			if text = toolchain.Unix(text); p.ImportPath == sysUnix {
+				text = withoutAssembly(text)
+			}
+			name, text = neutralName(name), withoutConstraints(text)
 		}
-		if err := b.put(filepath.Join(to, neutralName(name)), withoutConstraints(text)); err != nil {
+		if err := b.putGo(filepath.Join(to, name), from, text); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// put gives a path of the overlay a content.
-func (b *linuxBuild) put(path string, text []byte) error {
-	b.replace[path] = filepath.Join(b.cache, "overlay", fmt.Sprintf("%016x", hash(string(text))), filepath.Base(path))
-	return write(b.replace[path], text)
 }
 
 // neutralName turns a name such as lock_linux.go into lock_linux_.go, which is compiled for all systems.

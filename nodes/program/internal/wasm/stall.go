@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -16,7 +17,7 @@ import (
 // A point is an operation on a lock, a channel or an atomic variable, known by its return address. The program counts the
 // passes of each point down, and asks at 0. So a point that runs once a second gets its stalls beside one in a hot loop.
 
-// Offsets in the variable stalls of std/stall.go.txt.
+// Offsets in the variable stalls of ../toolchain/std/stall.go.txt.
 const (
 	atPC = 8 * iota
 	atAnswer
@@ -235,7 +236,7 @@ func (g *guest) newPoint() *point {
 // usersLine returns the innermost line outside the standard library, or "". Stalls without one would only delay messages.
 func (g *guest) usersLine() (line string, depth uint64) {
 	for _, f := range g.frames() {
-		if !isStandard(f.file) {
+		if !toolchain.IsStandard(f.file) {
 			return fmt.Sprintf("%s:%d", f.file, f.line), f.depth
 		}
 	}
@@ -244,16 +245,6 @@ func (g *guest) usersLine() (line string, depth uint64) {
 
 func hasPrefix(s string, prefixes ...string) bool {
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(s, prefix) })
-}
-
-// standard are the first folders of the standard library. Modules of users need no dot in their names.
-var standard = strings.Fields(`archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag
-	fmt go hash html image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort strconv strings
-	structs sync syscall testing text time unicode unique vendor weak`)
-
-func isStandard(file string) bool {
-	first, _, _ := strings.Cut(file, "/")
-	return slices.Contains(standard, first)
 }
 
 // shortLine keeps the last folder of a line such as example.com/store/wal/log.go:17, unless that has a version.
