@@ -122,6 +122,32 @@ func TestSameProgramFromAnyFolder(t *testing.T) {
 	}
 }
 
+func TestAssertionsAreSwitchedOnOrNamed(t *testing.T) {
+	const sdk = "github.com/antithesishq/antithesis-sdk-go"
+	r, g := module(t,
+		"go.mod", "module app\ngo 1.26\nrequire "+sdk+" v0.0.0\nreplace "+sdk+" => ./sdk\n",
+		"main.go", "package main\nimport _ \""+sdkAssert+"\"\n",
+		"sdk/go.mod", "module "+sdk+"\n",
+		"sdk/internal/emit.go", "package internal\n",
+		"sdk/assert/doc.go", "package assert\n",
+		"sdk/assert/assert.go", "//go:build "+sdkOnTag+"\n\npackage assert\nimport _ \""+sdkInternal+"\"\n")
+	first, err := newBuild(r, g)
+	noError(t, err)
+	for _, c := range []struct {
+		isOwn bool
+		tags  []string
+		note  string
+	}{{true, nil, ""}, {false, nil, "build-tags: [" + sdkOnTag}, {true, []string{sdkOffTag}, "by the build tag " + sdkOffTag}} {
+		b := *first
+		b.isOwn, b.tags = c.isOwn, c.tags
+		all, err := b.packagesWithAssertions()
+		noError(t, err)
+		if notes := strings.Join(b.result.Notes, ""); hasSilentAssertions(all) != (c.note != "") || !strings.Contains(notes, c.note) {
+			t.Errorf("%+v: the tags are %q, and the notes %q", c, b.tags, notes)
+		}
+	}
+}
+
 // GOROOT names a changed copy of the installed Go. So the latter is a tested substitute.
 func TestLaterGo(t *testing.T) {
 	if !effort.All() {

@@ -198,7 +198,7 @@ func (b *linuxBuild) namesWasip1(dir string) bool {
 // overlay returns the name of the file for the flag -overlay.
 func (b *linuxBuild) overlay() (name string, err error) {
 	b.replace, b.changed = map[string]string{}, map[string]bool{}
-	if b.all, err = b.packages(); err != nil {
+	if b.all, err = b.packagesWithAssertions(); err != nil {
 		return "", err
 	}
 	texts, err := b.freeze()

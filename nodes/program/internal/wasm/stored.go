@@ -24,7 +24,7 @@ import (
 
 // recipe is the code that decides what becomes of a source. A new build of Orrery keeps the stored programs unless it changes this.
 //
-//go:embed build.go overlay.go frozen.go wasm.go function.go accesses.go optimize.go stored.go
+//go:embed build.go overlay.go frozen.go sdk.go wasm.go function.go accesses.go optimize.go stored.go
 var recipe embed.FS
 
 var recipeDigest = sync.OnceValue(func() string {
