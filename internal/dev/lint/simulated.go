@@ -48,7 +48,6 @@ var exceptions = []exception{
 	{"sim/simtest/t.go", "goroutine channel", "FailNow must end only the goroutine of its seed"},
 	{"sim/simtest/tool.go", "goroutine channel", "a test waits while a tool, such as the player, uses its world"},
 	{"nodes/systest/systest.go", "outside", "it runs go list to print the command that repeats a failure"},
-	{"nodes/program/internal/wasm/build.go", "outside", "it runs the Go compiler before a run begins"},
 	{"nodes/program/internal/wasm/load.go", "sync", "worlds that run in parallel share one translation of a program"},
 	{"nodes/program/internal/wasm/machinecode.go", "sync", "translations that run in parallel share one probe of wazero"},
 	{"nodes/program/internal/wasm/stored.go", "sync", "builds that run in parallel share one digest of the code that builds"},
