@@ -23,6 +23,7 @@ type Violation struct {
 	// transactions depend on each other in a cycle, Cycle lists these dependencies.
 	Anomaly string
 	Cycle   []Dependency
+	Keys    []string // on which the anomaly rests
 
 	history *History
 	near    []Involved     // other operations around that time, the nearest first

@@ -209,7 +209,8 @@ func (t *txnHistory) twoVersions() *txnFault {
 		first := map[string]txnRead{}
 		for _, r := range t.txns[i].reads {
 			if f, ok := first[r.key]; ok && f != r {
-				return &txnFault{"non-repeatable read", fmt.Sprintf("%s read %s from %s and then from %s", t.name(i), printable(r.key), t.name(f.writer), t.name(r.writer)), []int{t.txns[i].index}}
+				return &txnFault{"non-repeatable read", fmt.Sprintf("%s read %s from %s and then from %s",
+					t.name(i), printable(r.key), t.name(f.writer), t.name(r.writer)), []int{t.txns[i].index}, r.key}
 			}
 			first[r.key] = r
 		}

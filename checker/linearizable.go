@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strings"
 
 	"github.com/orrery-sim/orrery/internal/base/words"
 )
@@ -107,10 +106,11 @@ type finding struct {
 
 // undecided is a key whose search reached a limit.
 type undecided struct {
-	key       string
-	reason    string
-	explained int // number of operations that fit into one order
-	of        int // number of operations that returned
+	key        string
+	reason     string
+	outOfSteps bool
+	explained  int // number of operations that fit into one order
+	of         int // number of operations that returned
 }
 
 // search looks for a linear order of each part, which holds the calls of one key. It first searches
@@ -140,7 +140,7 @@ func (m *Model) searchOnce(parts [][]call, limits Limits) finding {
 		f.steps += s.steps
 		switch verdict {
 		case Unknown:
-			f.undecided = append(f.undecided, undecided{part[0].op.Key, s.reason, s.explained, len(byReturn(part))})
+			f.undecided = append(f.undecided, undecided{part[0].op.Key, s.reason, s.steps >= s.limits.Steps, s.explained, len(byReturn(part))})
 		case Violated:
 			f.violated = append(f.violated, part)
 			if limits.VerdictOnly {
@@ -194,7 +194,7 @@ func (r *Result) giveUp(keys []undecided, all int) {
 		r.Reason += " for " + shorten(printable(first.key), 40)
 	}
 	r.Hint = "record a shorter history, or write every value only once, which needs no search"
-	if strings.HasPrefix(first.reason, "step limit") {
+	if first.outOfSteps {
 		r.Hint = "allow more steps, " + r.Hint
 	}
 }

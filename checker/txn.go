@@ -88,7 +88,8 @@ type txnHistory struct {
 type txnFault struct {
 	name string
 	text string
-	ops  []int // indices in the history, the offending one first
+	ops  []int  // indices in the history, the offending one first
+	key  string // about which it is, or ""
 }
 
 // collectTransactions decodes all transactions. One with an unknown outcome counts only if a read

@@ -30,12 +30,18 @@ func (t *txnHistory) explain(j judgement) *Violation {
 	if j.fault != nil {
 		v.Anomaly, ops = j.fault.name, j.fault.ops
 		v.Why = v.Anomaly + ": " + j.fault.text
+		if j.fault.key != "" {
+			v.Keys = []string{j.fault.key}
+		}
 	} else {
 		c := t.merge(j.cycle)
 		v.Anomaly = anomalyName(c)
 		v.Why = v.Anomaly + ": " + t.sentence(c)
 		for _, h := range c {
 			v.Cycle = append(v.Cycle, Dependency{t.txns[h.from].index, t.txns[h.to].index, edgeNames[h.kind], h.keyName(), t.reason(h)})
+			if h.key != nil && !slices.Contains(v.Keys, h.key.name) {
+				v.Keys = append(v.Keys, h.key.name)
+			}
 			if i := t.txns[h.from].index; i >= 0 {
 				ops = append(ops, i)
 			}

@@ -46,7 +46,8 @@ func (t *txnHistory) orderList(k *txnKey) {
 		w := t.writerOf(v)
 		k.order = append(k.order, w)
 		if _, twice := k.places[e]; twice {
-			t.fault(duplicateElement, k.longest.txn, fmt.Sprintf("%s read %s twice in %s", t.name(k.longest.txn), shorten(e.String(), 24), printable(k.name)), w)
+			t.fault(duplicateElement, k.name, k.longest.txn, fmt.Sprintf("%s read %s twice in %s",
+				t.name(k.longest.txn), shorten(e.String(), 24), printable(k.name)), w)
 			continue
 		}
 		k.places[e] = at
@@ -75,7 +76,7 @@ func (t *txnHistory) extend(k *txnKey, i, at int) {
 	}
 	if !isPrefix(short, long) {
 		other := k.longest.txn
-		t.fault(incompatibleOrder, i, fmt.Sprintf("%s read %s as %s, but %s read it as %s", t.name(i), printable(k.name),
+		t.fault(incompatibleOrder, k.name, i, fmt.Sprintf("%s read %s as %s, but %s read it as %s", t.name(i), printable(k.name),
 			List(list...), t.name(other), List(k.list...)), other)
 		return
 	}
@@ -100,8 +101,8 @@ func ownAppends(before []access, key string) []Value {
 }
 
 // fault records an anomaly of transaction i. The others are transactions involved in it.
-func (t *txnHistory) fault(name string, i int, text string, others ...int) {
-	f := txnFault{name: name, text: text, ops: []int{t.txns[i].index}}
+func (t *txnHistory) fault(name, key string, i int, text string, others ...int) {
+	f := txnFault{name: name, key: key, text: text, ops: []int{t.txns[i].index}}
 	for _, o := range others {
 		if t.txns[o].op != nil && t.txns[o].index != t.txns[i].index {
 			f.ops = append(f.ops, t.txns[o].index)
@@ -130,12 +131,14 @@ func (t *txnHistory) connectReads(i int) {
 				s.value = List()
 			}
 			if t.byKey[s.key].isList && s.value.Kind() != KindList {
-				t.fault(garbageRead, i, fmt.Sprintf("%s read the list %s as %s", t.name(i), printable(s.key), shorten(s.value.String(), 24)))
+				t.fault(garbageRead, s.key, i, fmt.Sprintf("%s read the list %s as %s",
+					t.name(i), printable(s.key), shorten(s.value.String(), 24)))
 			}
 			own := ownAppends(x.steps[:at], s.key)
 			endsWithOwn := len(own) <= len(s.list) && slices.Equal(s.list[len(s.list)-len(own):], own)
 			if ok && now != s.value || !endsWithOwn {
-				t.fault(internalRead, i, fmt.Sprintf("%s read %s as %s, which contradicts its own earlier reads and writes", t.name(i), printable(s.key), shorten(s.value.String(), 40)))
+				t.fault(internalRead, s.key, i, fmt.Sprintf("%s read %s as %s, which contradicts its own earlier reads and writes",
+					t.name(i), printable(s.key), shorten(s.value.String(), 40)))
 			}
 			if !endsWithOwn {
 				own = nil
@@ -158,7 +161,8 @@ func (t *txnHistory) connectList(i int, s access, list []Value) {
 	x := &t.txns[i]
 	for _, e := range ownAppends(x.steps, s.key) {
 		if place, ok := k.places[e]; ok && place < len(list) {
-			t.fault(futureRead, i, fmt.Sprintf("%s read %s in %s before it appended it", t.name(i), shorten(e.String(), 24), printable(s.key)))
+			t.fault(futureRead, s.key, i, fmt.Sprintf("%s read %s in %s before it appended it",
+				t.name(i), shorten(e.String(), 24), printable(s.key)))
 			return
 		}
 	}
@@ -168,7 +172,8 @@ func (t *txnHistory) connectList(i int, s access, list []Value) {
 	}
 	w := k.order[len(list)-1]
 	if own := ownAppends(t.txns[w].steps, s.key); t.txns[w].op != nil && own[len(own)-1] != list[len(list)-1] {
-		t.fault(intermediateRead, i, fmt.Sprintf("%s read %s as %s, a state in the middle of %s", t.name(i), printable(s.key), shorten(List(list...).String(), 40), t.name(w)), w)
+		t.fault(intermediateRead, s.key, i, fmt.Sprintf("%s read %s as %s, a state in the middle of %s",
+			t.name(i), printable(s.key), shorten(List(list...).String(), 40), t.name(w)), w)
 	}
 	x.reads = append(x.reads, txnRead{s.key, w, len(list)})
 }
@@ -181,7 +186,7 @@ func (t *txnHistory) checkAborted(i int, v keyValue) bool {
 		return false
 	}
 	t.wrong = append(t.wrong, txnFault{abortedRead, fmt.Sprintf("%s read %s in %s, which T%d had written before it failed",
-		t.name(i), shorten(v.value.String(), 24), printable(v.key), f), []int{t.txns[i].index, f}})
+		t.name(i), shorten(v.value.String(), 24), printable(v.key), f), []int{t.txns[i].index, f}, v.key})
 	return true
 }
 
@@ -195,19 +200,22 @@ func (t *txnHistory) connectValue(i, at int, s access) {
 		return
 	case source.txn == i && written:
 		if source.step > at {
-			t.fault(futureRead, i, fmt.Sprintf("%s read %s in %s before it wrote it", t.name(i), shorten(s.value.String(), 24), printable(s.key)))
+			t.fault(futureRead, s.key, i, fmt.Sprintf("%s read %s in %s before it wrote it",
+				t.name(i), shorten(s.value.String(), 24), printable(s.key)))
 		}
 		return
 	case t.checkAborted(i, v):
 		return
 	case !written && len(t.byKey[s.key].writers) > 0:
-		t.fault(garbageRead, i, fmt.Sprintf("%s read %s in %s, which nothing wrote", t.name(i), shorten(s.value.String(), 24), printable(s.key)))
+		t.fault(garbageRead, s.key, i, fmt.Sprintf("%s read %s in %s, which nothing wrote",
+			t.name(i), shorten(s.value.String(), 24), printable(s.key)))
 		return
 	}
 	w := t.writerOf(v)
 	for _, later := range t.txns[w].steps[min(source.step+1, len(t.txns[w].steps)):] {
 		if later.kind == "w" && later.key == s.key {
-			t.fault(intermediateRead, i, fmt.Sprintf("%s read %s in %s, which %s replaced before it ended", t.name(i), shorten(s.value.String(), 24), printable(s.key), t.name(w)), w)
+			t.fault(intermediateRead, s.key, i, fmt.Sprintf("%s read %s in %s, which %s replaced before it ended",
+				t.name(i), shorten(s.value.String(), 24), printable(s.key), t.name(w)), w)
 			break
 		}
 	}

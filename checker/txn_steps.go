@@ -50,7 +50,7 @@ func (t *txnHistory) decode(i int) (steps []access, ok bool) {
 	case op.Output.Kind() == KindList || slices.ContainsFunc(asked, isRead): // writes need only an acknowledgement
 		text := fmt.Sprintf("T%d asked for %s, but the answer is %s",
 			i, shorten(op.Input.String(), 80), shorten(op.Output.String(), 80))
-		t.wrong = append(t.wrong, txnFault{foreignAnswer, text, []int{i}})
+		t.wrong = append(t.wrong, txnFault{foreignAnswer, text, []int{i}, ""})
 	}
 	return slices.DeleteFunc(asked, isRead), true
 }

@@ -5,7 +5,6 @@ package cmd
 import (
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -36,10 +35,8 @@ func replayed(c *cobra.Command, s *scenarios.Scenario, o scenarios.Options) (sce
 		return o, err
 	}
 	o.Seed = report.Seed
-	for _, note := range report.Notes {
-		if strings.HasPrefix(note, "the saved run no longer repeats") { // the run makes its other notes itself
-			o.Notes = append(o.Notes, note)
-		}
+	if report.Replayed != "" { // the run makes its other notes itself
+		o.Notes = append(o.Notes, report.Replayed)
 	}
 	return o, nil
 }

@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/sim"
@@ -39,9 +40,10 @@ type Effect struct {
 
 type activeEffect struct {
 	Effect
-	scope *scope
-	undo  func()
-	met   func() (Met, string) // see subject.watch
+	action Action
+	scope  *scope
+	undo   func()
+	met    func() (Met, string) // see subject.watch
 }
 
 // timer is something that the plan will do.
@@ -57,7 +59,8 @@ type LogEntry struct {
 	Event   uint64        // the number of the run's event
 	Fault   string        // the fault that the action is part of
 	Text    string        // the action, with the nodes that it affects
-	Nodes   []string      // those nodes, if the action lasts for some time
+	Action  Action        // the same as a value; zero if it was skipped
+	Nodes   []string      // those nodes, by their names; empty if it was skipped
 	Undo    bool          // the action ended
 	Since   time.Duration // if it ended: when it began
 	Skipped string        // why the action was skipped; empty if it was not
@@ -69,11 +72,25 @@ type LogEntry struct {
 // leader".
 func (e LogEntry) String() string { return durationText(e.At) + " " + e.eventText() }
 
+// Began reports whether the entry is the beginning of an action.
+func (e LogEntry) Began() bool { return !e.Undo && e.Skipped == "" }
+
+// StopText is the text for the event in which [Plan.Stop] is called.
+const StopText = "the faults end"
+
+// endOf begins the text of each event that ends a step.
+const endOf = "end of "
+
+// IsEnd reports whether an event ends one fault or all of them.
+func IsEnd(e *sim.Event) bool {
+	return e.Kind == sim.KindAct && (strings.HasPrefix(e.Text, endOf) || e.Text == StopText)
+}
+
 // eventText is the text of the run's event.
 func (e LogEntry) eventText() string {
 	switch {
 	case e.Undo:
-		return "end of " + e.Text
+		return endOf + e.Text
 	case e.Skipped != "":
 		return fmt.Sprintf("skipped %s: %s", e.Text, e.Skipped)
 	}
@@ -163,7 +180,7 @@ func (p *Plan) cancelTimers(which func(t *timer) bool) {
 }
 
 // Stop ends all active faults in reverse order and cancels those that have not begun. To
-// have an event for it in the run, write w.At(t, "the faults end", plan.Stop).
+// have an event for it in the run, write w.At(t, faults.StopText, plan.Stop).
 func (p *Plan) Stop() {
 	p.stopped = true
 	if p.watcher != nil {
@@ -195,7 +212,7 @@ func (p *Plan) record(e LogEntry) {
 func (p *Plan) end(e *activeEffect) {
 	p.active = without(p.active, e)
 	met, idle := e.met()
-	p.record(LogEntry{Fault: e.Fault, Text: e.Text, Nodes: e.Nodes, Undo: true, Since: e.Since, Met: met, Idle: idle})
+	p.record(LogEntry{Fault: e.Fault, Text: e.Text, Action: e.action, Nodes: e.Nodes, Undo: true, Since: e.Since, Met: met, Idle: idle})
 	e.undo()
 }
 

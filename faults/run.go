@@ -114,7 +114,7 @@ func (r *faultRun) when(c Condition, s *scope, f func()) {
 
 // endWhen ends a step once a condition holds.
 func (r *faultRun) endWhen(c Condition, s *scope, step Step, end func()) {
-	r.when(c, s, func() { r.inNewEvent("end of "+step.String()+": "+c.String(), s, end) })
+	r.when(c, s, func() { r.inNewEvent(endOf+step.String()+": "+c.String(), s, end) })
 }
 
 // begin starts the fault, in an event with its line.
@@ -162,7 +162,7 @@ func (r *faultRun) runFor(step Step, s *scope, duration time.Duration, end func(
 	scheduleEnd := func() {
 		// If the scope around it ends first, that ends this one too.
 		if outer := s.parent.end(); outer == 0 || outer > s.until || s.parent == r.scope {
-			r.plan.at(s.until, "end of "+cmp.Or(s.text, step.String()), s, end)
+			r.plan.at(s.until, endOf+cmp.Or(s.text, step.String()), s, end)
 		}
 	}
 	if _, single := step.(Action); single {
@@ -214,13 +214,14 @@ func (r *faultRun) apply(found *resolved, s *scope, then func(done bool)) {
 		r.skip(text, reason(err), then)
 		return
 	}
-	p.record(LogEntry{Fault: r.line, Text: text})
+	nodes := names(a.nodes)
+	p.record(LogEntry{Fault: r.line, Text: text, Action: found.action, Nodes: nodes})
 	t := p.beginTally(a, r.line)
 	if undo != nil {
 		s.text = text
 		p.active = append(p.active, &activeEffect{
-			Effect: Effect{Fault: r.line, Text: text, Nodes: names(a.nodes), Links: found.links, Since: r.now(), Until: s.end()},
-			scope:  s, undo: undo, met: t.end,
+			Effect: Effect{Fault: r.line, Text: text, Nodes: nodes, Links: found.links, Since: r.now(), Until: s.end()},
+			action: found.action, scope: s, undo: undo, met: t.end,
 		})
 	}
 	then(undo != nil)

@@ -43,6 +43,8 @@ type Check struct {
 	// Liveness means that the claim is about running, recovery or speed, and not about right answers or data.
 	// All others are safety checks. A run is unknown if it has safety checks and tested none.
 	Liveness bool
+	// Repeats means that the claim breaks when a request is carried out a second time. The story then looks for the first.
+	Repeats bool
 	// Added marks a check that the system got after runs of it were stored. It counts in the hash of a run only if it is
 	// violated, so that those runs keep their hashes.
 	Added bool
@@ -67,8 +69,14 @@ type Result struct {
 	Operations []checker.Operation `json:"operations,omitempty"` // of clients, the offending one first
 	Moments    []Moment            `json:"moments,omitempty"`    // before Event, to which the reason refers
 
+	// These are for the story, which never reads Reason.
+	Mentions []any   `json:"-"` // the values in the reason, see [Violated]
+	About    Subject `json:"-"` // the operation or key that these values and Moments name
+	Summary  string  `json:"-"` // the reason without its example, see [ViolatedBy]
+	Repeats  bool    `json:"-"` // see [Check.Repeats]
+
 	History  *checker.Result `json:"-"` // from a check of the history
-	mentions []any           // the values in the reason
+	active   string          // the node that ran when the check failed
 	added    bool            // see Check.Added
 	unlisted bool            // the check does not apply
 	skipped  bool            // it needs a complete run, and Options.Until ended the run early

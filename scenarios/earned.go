@@ -216,9 +216,8 @@ func (r *Run) crashes() []time.Duration {
 		return n != nil && !n.Client()
 	}
 	for _, e := range r.Faults.Log() {
-		verb, nodes, _ := strings.Cut(e.Text, " ")
-		stops := slices.Contains(stopping, verb)
-		if stops && e.At > 0 && !e.Undo && e.Skipped == "" && slices.ContainsFunc(strings.Fields(nodes), isServer) {
+		stops := e.Began() && slices.Contains(stopping, e.Action.Name)
+		if stops && e.At > 0 && slices.ContainsFunc(e.Nodes, isServer) {
 			times = append(times, e.At)
 		}
 	}

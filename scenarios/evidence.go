@@ -10,9 +10,17 @@ import (
 )
 
 // Violated returns the result of a check that failed. Nodes and operations among the arguments
-// become the evidence, see [Result].
+// become the evidence, see [Result]. Stories read the arguments and never the text, so pass each fact as a
+// value of its own: see [Subject], [Era] and [Entry].
 func Violated(format string, args ...any) Result {
-	return Result{Verdict: checker.Violated, Reason: fmt.Sprintf(format, args...), mentions: args}
+	return Result{Verdict: checker.Violated, Reason: fmt.Sprintf(format, args...), Mentions: args}
+}
+
+// ViolatedBy is [Violated] for a text that counts several offending operations. It adds the first as an example.
+func ViolatedBy(first checker.Operation, format string, args ...any) Result {
+	res := Violated(format+", the first of them by %v", append(slices.Clip(args), first)...)
+	res.Summary = fmt.Sprintf(format, args...)
+	return res
 }
 
 // Earlier is a moment that the reason of a verdict refers to, such as when a server promised what it
@@ -28,11 +36,17 @@ func Now(p *sim.Proc, text string) Earlier {
 	return Earlier{At: p.World().Now(), Event: p.World().Events(), Who: p.Node().Name(), Text: text}
 }
 
+// Saying returns the moment with a text, whose arguments stories can read: see [Violated].
+func (e Earlier) Saying(format string, args ...any) Earlier {
+	e.Text, e.mentions = fmt.Sprintf(format, args...), &args
+	return e
+}
+
 // findEvidence adds the nodes, operations and moments that the reason of a verdict mentions. A node is
 // mentioned by its name, an operation by a [workload.Op] or a type that embeds it, and a moment by an
 // [Earlier].
 func (r *Run) findEvidence(res *Result) {
-	for _, v := range res.mentions {
+	for _, v := range append(slices.Clip(res.Mentions), res.active) {
 		switch v := v.(type) {
 		case string:
 			if r.World.Lookup(v) != nil && !slices.Contains(res.Nodes, v) {

@@ -64,15 +64,23 @@ func (r *Run) hideErrors(ops []checker.Operation) (restore func()) {
 // Harm says what the clients suffered, whatever the checks say, in one sentence for each kind of harm: lost writes,
 // stale reads, failed operations, outages and slow answers. The report, its JSON and the players show these sentences.
 func (r *Report) Harm() []string {
-	var list []string
+	wrong, failed, slow := r.Harms()
+	return slices.Concat(wrong, failed, slow)
+}
+
+// Harms returns the sentences of [Report.Harm] in three groups: lost writes and stale reads, failed operations, and
+// outages and slow answers.
+func (r *Report) Harms() (wrong, failed, slow []string) {
 	if r.Lost != nil && *r.Lost > 0 {
-		list = append(list, "Lost: "+record.Count(*r.Lost, "acknowledged write")+".")
+		wrong = append(wrong, "Lost: "+record.Count(*r.Lost, "acknowledged write")+".")
 	}
 	if s := r.Staleness(); s != nil && s.Stale > 0 {
-		list = append(list, fmt.Sprintf("Stale reads: %s, the oldest by %s.", shareText(s.Stale, s.Reads), short(s.Oldest)))
+		wrong = append(wrong, fmt.Sprintf("Stale reads: %s, the oldest by %s.", shareText(s.Stale, s.Reads), short(s.Oldest)))
 	}
-	list = append(list, r.failureText(), r.outageText(), r.slownessText())
-	return slices.DeleteFunc(list, func(text string) bool { return text == "" })
+	said := func(texts ...string) []string {
+		return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
+	}
+	return wrong, said(r.failureText()), said(r.outageText(), r.slownessText())
 }
 
 func shareText(part, all int) string {

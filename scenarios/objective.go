@@ -170,7 +170,7 @@ func (s stretches) judge(wanted []Objective, ops []checker.Operation) Result {
 			}
 		}
 		if verdict == checker.Violated && res.Verdict != checker.Violated || verdict == checker.Unknown && res.Verdict == checker.OK {
-			res.Verdict, res.Reason = verdict, fmt.Sprintf("%s: %s", o, measured)
+			res.Verdict, res.Reason, res.Mentions = verdict, fmt.Sprintf("%s: %s", o, measured), []any{o, measured}
 			res.Operations = sample(f.ops, o.offends)
 		}
 	}

@@ -27,8 +27,8 @@ func assertionCheck(name string) *Check {
 // checksAfter returns the checks of the scenario, and the assertion that ended the run. Assertions that hold get
 // no verdict, since the hash of a report includes the verdicts.
 func (s *Scenario) checksAfter(out sim.Outcome) []string {
-	if name, _ := failedCheck(out); assertion.IsAlways(name) && !slices.Contains(s.Checks, name) {
-		return slices.Concat([]string{name}, s.Checks)
+	if assertion.IsAlways(out.Check) && !slices.Contains(s.Checks, out.Check) {
+		return slices.Concat([]string{out.Check}, s.Checks)
 	}
 	return s.Checks
 }

@@ -49,8 +49,8 @@ func Replay(ctx context.Context, s *Scenario, o Options) (*Report, error) {
 	if found == nil {
 		found = saved
 	}
-	found.Notes = append(found.Notes, fmt.Sprintf("the saved run no longer repeats: seed %d now ends %s. %s",
-		saved.Seed, saved.Status, note))
+	found.Replayed = fmt.Sprintf("the saved run no longer repeats: seed %d now ends %s. %s", saved.Seed, saved.Status, note)
+	found.Notes = append(found.Notes, found.Replayed)
 	return found, nil
 }
 

@@ -70,6 +70,12 @@ type Report struct {
 	// Assertions says how often the run reached each [sim.Assertion].
 	Assertions map[string]int `json:"assertions,omitempty"`
 
+	// Blamed is the check whose verdict is the Reason, or "". Node is where the run ended early, or "".
+	Blamed string `json:"-"`
+	Node   string `json:"-"`
+	// Replayed is the note with which [Replay] says that the saved run no longer repeats, or "".
+	Replayed string `json:"-"`
+
 	results   []Result // of all checks, also of those that do not apply
 	code      string   // see [Seed.Code]
 	doubt     string   // why a run that is ok does not count for a proof
@@ -100,6 +106,11 @@ type Moment struct {
 	Who   string        `json:"who"` // "fault", or a node
 	Text  string        `json:"text"`
 	Met   *faults.Met   `json:"met,omitempty"` // if a fault ended: how much it affected
+
+	Fault  *faults.LogEntry `json:"-"` // the action that began, ended or was skipped; nil for all other moments
+	Pledge Pledge           `json:"-"` // set by the system
+
+	mentions *[]any // a pointer, so that moments can be compared
 }
 
 // String renders the text, with what a fault met: "end of isolate n4 (34 messages)".
@@ -253,8 +264,9 @@ func (r *Run) count(rep *Report) {
 	restore()
 	rep.Timeline, rep.breaches, rep.stalled = r.timeline(), r.Cluster.breaches, r.World.Stalled()
 	rep.remarks = r.Cluster.remarks
+	rep.nameSubjects()
 	for _, m := range rep.Timeline {
-		if m.Who == "fault" && !strings.HasPrefix(m.Text, "skipped ") {
+		if m.Fault != nil && m.Fault.Skipped == "" {
 			rep.history.Nemesis = append(rep.history.Nemesis, checker.NemesisEvent{At: int64(m.At), Text: m.Text})
 		}
 	}
@@ -339,7 +351,7 @@ func (r *Report) hashText() string {
 // blame sets the reason for an outcome that is not ok.
 func (r *Report) blame(out sim.Outcome, results []Result) {
 	if !out.OK() {
-		r.Reason, r.Event = out.Reason, out.Event
+		r.Reason, r.Event, r.Blamed, r.Node = out.Reason, out.Event, out.Check, out.Node
 		if out.Proc != "" && out.Status != sim.Violated {
 			r.Reason += " (process " + out.Proc + ")"
 		}
@@ -347,7 +359,7 @@ func (r *Report) blame(out sim.Outcome, results []Result) {
 	}
 	for _, res := range decisive(results) {
 		if res.Verdict == checker.Violated || res.Verdict == checker.Unknown && r.Reason == "" {
-			r.Reason, r.Event = res.Check+": "+res.Reason, res.Event
+			r.Reason, r.Event, r.Blamed = res.Check+": "+res.Reason, res.Event, res.Check
 			if res.Verdict == checker.Violated {
 				return
 			}
@@ -366,14 +378,14 @@ func (r *Run) timeline() []Moment {
 		case d.Skipped != "":
 			text = "skipped " + text + ": " + d.Skipped
 		}
-		moment := Moment{At: d.At, Event: d.Event, Who: "fault", Text: text}
+		moment := Moment{At: d.At, Event: d.Event, Who: "fault", Text: text, Fault: &d}
 		if d.Undo && d.Met.What != "" {
 			moment.Met = &d.Met
 		}
 		list = append(list, moment)
 	}
 	for _, m := range r.Cluster.log {
-		list = append(list, Moment{At: m.At, Event: m.Event, Who: m.Node, Text: m.Text})
+		list = append(list, Moment{At: m.At, Event: m.Event, Who: m.Node, Text: m.Text, mentions: m.mentions})
 	}
 	sortMoments(list)
 	return list

@@ -359,7 +359,7 @@ func (r *Run) Close() {
 func (r *Run) Start() {
 	s := r.Scenario
 	if r.driver == nil { // a driver ends its faults itself
-		r.World.At(s.Run, "the faults end", r.Faults.Stop)
+		r.World.At(s.Run, faults.StopText, r.Faults.Stop)
 	}
 	r.ledger, r.clients = newLedger(r), r.openAccount()
 	r.follow()
@@ -390,6 +390,7 @@ func (r *Run) Pass(stop func() bool) sim.Outcome {
 	if r.driver != nil {
 		out := r.driver.Finish(stop)
 		if out.Status == sim.Violated {
+			out.Check, out.Detail = drivenCheck, out.Reason
 			out.Reason = drivenCheck + ": " + out.Reason
 		}
 		return out
@@ -454,9 +455,9 @@ func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 	for _, name := range r.Scenario.checksAfter(out) {
 		c := r.Scenario.System.check(name)
 		res := Result{Verdict: checker.OK}
-		switch failed, isCheck := failedCheck(out); {
-		case isCheck && failed == name:
-			res = Result{Verdict: checker.Violated, Reason: out.Reason[len(name)+2:], Event: out.Event, mentions: append(r.World.Mentions(), out.Node)}
+		switch isCheck := out.Check != ""; {
+		case out.Check == name:
+			res = Result{Verdict: checker.Violated, Reason: out.Detail, Event: out.Event, Mentions: r.World.Mentions(), active: out.Node}
 		case !judged:
 			res = Result{Verdict: checker.Unknown, Reason: "the run ended early: " + out.Status.String()}
 		case c.AtEnd && (isCheck || r.cutShort()):
@@ -476,7 +477,7 @@ func (r *Run) judge(out sim.Outcome) ([]Result, sim.Outcome) {
 			ended = worse(ended, r.guard("check "+name, func() { r.weigh(c, &res, chances[name]) }))
 		}
 		r.findEvidence(&res)
-		res.Check, res.Claim, res.added = c.Name, c.Claim, c.Added
+		res.Check, res.Claim, res.Repeats, res.added = c.Name, c.Claim, c.Repeats, c.Added
 		results = append(results, res)
 	}
 	return results, ended
@@ -505,19 +506,6 @@ func worse(ended, judged sim.Outcome) sim.Outcome {
 }
 
 func (r *Run) cutShort() bool { return r.World.Now() < r.Scenario.Run+r.Scenario.Settle }
-
-// failedCheck returns the check that ended the run with World.Fail.
-func failedCheck(out sim.Outcome) (name string, ok bool) {
-	if out.Status != sim.Violated {
-		return "", false
-	}
-	for i := range out.Reason {
-		if out.Reason[i] == ':' {
-			return out.Reason[:i], true
-		}
-	}
-	return "", false
-}
 
 // decisive returns the results that decide the status of the run: those of all checks that were not
 // skipped, or all results if every check was.

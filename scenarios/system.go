@@ -196,6 +196,8 @@ type Milestone struct {
 	Event uint64
 	Node  string
 	Text  string
+
+	mentions *[]any
 }
 
 var (
@@ -226,13 +228,20 @@ func (c *Cluster) Mutant(name string) bool {
 }
 
 // Milestone records and logs what the node of a process has just done.
-func (c *Cluster) Milestone(p *sim.Proc, text string) {
+func (c *Cluster) Milestone(p *sim.Proc, text string) { c.milestone(p, Now(p, text)) }
+
+// Milestonef is [Cluster.Milestone] with arguments that stories can read, such as an [Era].
+func (c *Cluster) Milestonef(p *sim.Proc, format string, args ...any) {
+	c.milestone(p, Now(p, "").Saying(format, args...))
+}
+
+func (c *Cluster) milestone(p *sim.Proc, m Earlier) {
 	if c.around != nil {
-		c.around.Milestone(p, text)
+		c.around.milestone(p, m)
 		return
 	}
-	p.Log("%s", text)
-	c.log = append(c.log, Milestone{c.world.Now(), c.world.Events(), p.Node().Name(), text})
+	p.Log("%s", m.Text)
+	c.log = append(c.log, Milestone{c.world.Now(), c.world.Events(), m.Who, m.Text, m.mentions})
 }
 
 // Milestones returns all so far. The caller must not change the slice.

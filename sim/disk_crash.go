@@ -235,14 +235,39 @@ func (s *rollback) restoreOld(c *change, from, to int64) {
 	s.inode.data.zero(from+int64(len(old)), to)
 }
 
+// The parts of the text of a crash, for [crashLoss.String] and [Event.CrashLoss].
+const (
+	crashPrefix = "crash: "
+	lostWrites  = "%d of %d unsynced writes lost or torn"
+	lostEntries = "%d of %d metadata operations undone"
+)
+
 // String returns a summary such as "crash: 1 of 3 unsynced writes lost or torn".
 func (t *crashLoss) String() string {
 	var parts []string
 	if t.writes > 0 {
-		parts = append(parts, fmt.Sprintf("%d of %d unsynced writes lost or torn", t.lost, t.writes))
+		parts = append(parts, fmt.Sprintf(lostWrites, t.lost, t.writes))
 	}
 	if t.entries > 0 {
-		parts = append(parts, fmt.Sprintf("%d of %d metadata operations undone", t.undone, t.entries))
+		parts = append(parts, fmt.Sprintf(lostEntries, t.undone, t.entries))
 	}
-	return "crash: " + strings.Join(parts, ", ")
+	return crashPrefix + strings.Join(parts, ", ")
+}
+
+// CrashLoss returns how many writes a crash has lost or torn, and how many operations on names and sizes of files it
+// has undone. It reports whether the event tells what a crash did to a disk with unsynced changes.
+func (e *Event) CrashLoss() (writes, operations int, ok bool) {
+	text, ok := strings.CutPrefix(e.Text, crashPrefix)
+	if !ok || e.Kind != KindDisk {
+		return 0, 0, false
+	}
+	for part := range strings.SplitSeq(text, ", ") {
+		var n, all int
+		if _, err := fmt.Sscanf(part, lostWrites, &n, &all); err == nil {
+			writes = n
+		} else if _, err := fmt.Sscanf(part, lostEntries, &n, &all); err == nil {
+			operations = n
+		}
+	}
+	return writes, operations, true
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -284,4 +285,16 @@ func (o *operation) finish(err error) error {
 		o.p.passMoment(o.verb, o.name)
 	}
 	return err
+}
+
+// The verb of a sync, and its object if that is no file.
+const (
+	verbSync       = "sync"
+	wholeDirectory = "directory"
+)
+
+// EndsSync reports whether the event is the successful end of [File.Sync].
+func (e *Event) EndsSync() bool {
+	name, isSync := strings.CutPrefix(e.Text, verbSync+" ")
+	return e.Kind == KindDiskEnd && isSync && name != wholeDirectory && e.Body == nil
 }

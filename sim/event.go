@@ -14,7 +14,7 @@ type Kind uint8
 const (
 	KindNone    Kind = iota
 	KindBoot         // the node started; Arg counts its boots, from 1
-	KindCrash        // the node lost its memory; Arg is the Arg of its boot, Text is empty for a power loss, else "killed", "out of memory" or "exited"
+	KindCrash        // the node lost its memory; Arg is the Arg of its boot, Text is empty for a power loss, else EndKilled, EndOutOfMemory or EndExited
 	KindPause        // the node was paused
 	KindResume       // the node resumed
 	KindSpawn        // Proc started a process; Text is its name
@@ -59,6 +59,13 @@ var kindNames = [kindCount]string{
 	"clock", "work", "work-end", "disk", "disk-end", "note", "span", "span-end", "act", "fail",
 	"link", "cores", "speed", "kill", "impair", "signal",
 }
+
+// How a program has ended: the Text of a KindCrash event that is no power loss.
+const (
+	EndKilled      = "killed"
+	EndOutOfMemory = "out of memory"
+	EndExited      = "exited"
+)
 
 // String returns the name of the kind in traces, such as "deliver".
 func (k Kind) String() string {

@@ -129,7 +129,7 @@ func (p *Proc) SyncDir() error {
 	if p.mustBeRunning().crashed() {
 		return staleError("sync", "directory")
 	}
-	o := p.node.Disk().operation(p, "sync", "directory", 0)
+	o := p.node.Disk().operation(p, verbSync, wholeDirectory, 0)
 	return o.sync(callSyncDir, nil, true)
 }
 
@@ -294,7 +294,7 @@ func (f *File) SyncData(p *Proc) error { return f.sync(p, true) }
 
 func (f *File) sync(p *Proc, dataOnly bool) error {
 	f.disk.catchUp(f.inode)
-	o, err := f.operation(p, "sync", f.inode.dirty)
+	o, err := f.operation(p, verbSync, f.inode.dirty)
 	if err != nil {
 		return err
 	}

@@ -126,7 +126,7 @@ func (n *Node) serves(call uint64) bool {
 		return true
 	}
 	n.use(OutOfMemory)
-	n.exit("out of memory")
+	n.exit(EndOutOfMemory)
 	return false
 }
 

@@ -8,7 +8,7 @@ import "time"
 // so files keep unsynced data. Peers learn of it at once: calls that wait for an answer return
 // [ErrReset], connections end, and further requests get [ErrRefused]. [Node.Restart] starts the
 // program again. Killing a node that is down does nothing.
-func (n *Node) Kill() { n.exit("killed") }
+func (n *Node) Kill() { n.exit(EndKilled) }
 
 func (n *Node) exit(how string) {
 	if !n.up {
@@ -117,12 +117,12 @@ func (n *Node) Terminate(grace time.Duration) {
 	w.cause = w.emit(&fact{kind: KindSignal, node: n, cause: before, arg: uint64(grace)})
 	defer func() { w.cause = before }()
 	if n.onTerminate == nil {
-		n.exit("exited")
+		n.exit(EndExited)
 		return
 	}
 	w.spawn(n, n.name+"/terminate", func(p *Proc) {
 		n.onTerminate(p)
-		n.exit("exited")
+		n.exit(EndExited)
 	})
 	w.fireAfter(grace, (*gracePeriod)(n), uint64(n.incarnation))
 }

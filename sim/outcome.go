@@ -34,6 +34,8 @@ func (s Status) ExitCode() int { return int(s) }
 type Outcome struct {
 	Status Status
 	Reason string        // one line; empty if ok
+	Check  string        // the check that failed, see [World.Fail]
+	Detail string        // what that check said: Reason without its name
 	Node   string        // the node where it happened
 	Proc   string        // the process that was running
 	Event  uint64        // the last event

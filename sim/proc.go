@@ -434,10 +434,15 @@ func (n *Node) Go(name string, run func(p *Proc)) Task {
 // Sleep blocks for d on the node's clock. With d <= 0 it only lets other events run that
 // are due at the same virtual time.
 func (p *Proc) Sleep(d time.Duration) {
-	p.willBlock("Sleep")
+	p.willBlock(callSleep)
 	p.w.wakeAfter(p.node.virtual(max(d, 0)), p)
 	p.resumed(p.yield(struct{}{}))
 }
+
+const callSleep = "Sleep"
+
+// EndsSleep reports whether a process continues after [Proc.Sleep].
+func (e *Event) EndsSleep() bool { return e.Kind == KindWake && e.Text == callSleep }
 
 // Timer is a function scheduled by [Proc.After] or [World.At].
 type Timer struct {

@@ -47,7 +47,7 @@ func (port *Port) Close(p *Proc) {
 // like [Node.Kill]. It does not return.
 func (p *Proc) Exit() {
 	if !p.mustBeRunning().crashed() {
-		p.node.exit("exited")
+		p.node.exit(EndExited)
 	}
 }
 

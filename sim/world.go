@@ -257,7 +257,7 @@ func (w *World) Fail(check, format string, args ...any) {
 		w.mentions = args
 	}
 	w.emit(&fact{kind: KindFail, cause: w.cause, sum: hashString(check), text: check + ": " + text})
-	w.end(Outcome{Status: Violated, Reason: check + ": " + text, Node: node, Proc: proc})
+	w.end(Outcome{Status: Violated, Reason: check + ": " + text, Check: check, Detail: text, Node: node, Proc: proc})
 }
 
 // Mentions returns the values in the text of the check that ended the run, see [World.Fail].

@@ -3,7 +3,6 @@ package telemetry
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
@@ -50,7 +49,7 @@ func faultSpans(log []faults.LogEntry, end time.Duration, last uint64) []*record
 		switch {
 		case undone >= 0:
 			s.End, s.EndEvent = log[i+undone].At, log[i+undone].Event
-		case lasting(d.Text):
+		case lasting(d.Action):
 			s.End, s.EndEvent = end, last
 		}
 		spans = append(spans, s)
@@ -60,7 +59,7 @@ func faultSpans(log []faults.LogEntry, end time.Duration, last uint64) []*record
 }
 
 // lasting reports whether a fault can be undone.
-func lasting(text string) bool {
-	i := slices.IndexFunc(faults.Catalog, func(e faults.Entry) bool { return strings.HasPrefix(text, e.Name+" ") })
+func lasting(a faults.Action) bool {
+	i := slices.IndexFunc(faults.Catalog, func(e faults.Entry) bool { return e.Name == a.Name })
 	return i >= 0 && !faults.Catalog[i].Instant
 }

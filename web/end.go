@@ -103,7 +103,7 @@ func stale(h checker.History) map[uint64]bool {
 func (r *recorder) story(report *scenarios.Report) (list []Sentence) {
 	milestones := map[uint64]bool{}
 	for _, m := range report.Timeline {
-		milestones[m.Event] = m.Who != "fault"
+		milestones[m.Event] = m.Fault == nil
 	}
 	told := r.told(report)
 	const most = 6 // sentences

@@ -80,7 +80,7 @@ const (
 )
 
 var checks = withSubjects([]scenarios.Check{
-	watched(atMostOnce, "a request marked once is carried out at most once"),
+	againstRepeats(watched(atMostOnce, "a request marked once is carried out at most once")),
 	watched(retryBudget, "the retries of a machine stay within its retry budget"),
 	watched(inRotation, "a caller sends no requests to replicas that are draining, ejected or unhealthy"),
 	{
@@ -89,7 +89,7 @@ var checks = withSubjects([]scenarios.Check{
 			w := &of(r.Cluster).watch
 			w.enforced = append(w.enforced, noDeadServer)
 			w.paused = func() bool {
-				return slices.ContainsFunc(r.Faults.Log(), func(e faults.LogEntry) bool { return strings.HasPrefix(e.Text, "pause") })
+				return slices.ContainsFunc(r.Faults.Log(), func(e faults.LogEntry) bool { return e.Action.Name == "pause" })
 			}
 		},
 	},
@@ -446,4 +446,9 @@ func (r *run) judgeShares() scenarios.Result {
 		}
 	}
 	return scenarios.Result{Verdict: checker.OK}.Counted(judged, subjects[fair].chance)
+}
+
+func againstRepeats(c scenarios.Check) scenarios.Check {
+	c.Repeats = true
+	return c
 }

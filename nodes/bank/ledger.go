@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 // State is how far a transfer is. Only a pending transfer can change its state.
@@ -32,6 +33,9 @@ type Transfer struct {
 	Amount        int
 	State         State
 }
+
+// Subject returns the account that pays, for stories.
+func (t Transfer) Subject() scenarios.Subject { return scenarios.Subject{Name: t.Debit} }
 
 // String returns a text such as "20 from k1 to k2".
 func (t Transfer) String() string {

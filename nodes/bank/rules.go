@@ -100,7 +100,7 @@ func once(r *scenarios.Run) scenarios.Result {
 	if twice := judge("once")(r); twice.Verdict != checker.OK || len(lost) == 0 {
 		return twice.Counted(paid, "acknowledged payment")
 	}
-	return scenarios.Violated("%d of %d acknowledged payments are gone, the first of them by %v", len(lost), paid, lost[0])
+	return scenarios.ViolatedBy(lost[0], "%d of %d acknowledged payments are gone", len(lost), paid)
 }
 
 // lost returns the payments that were acknowledged and that the payer's bank does not have at the end, and the number of

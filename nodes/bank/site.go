@@ -198,6 +198,7 @@ func (s *site) audit(p *sim.Proc) checker.Value {
 		found := scenarios.Violated("%s finds debits of %d and credits of %d", s.name, debits, credits)
 		if before < len(s.changes) {
 			found.Reason += fmt.Sprintf(": it moved %v while it read the accounts", s.changes[before])
+			found.Mentions = append(found.Mentions, s.changes[before])
 		}
 		s.violate(p, "balanced", found, began)
 	}

@@ -26,10 +26,10 @@ func (n *node) watchRemoved(p *sim.Proc, removed []Block) {
 				continue
 			}
 			n.final = scenarios.Violated("%s changes to a longer chain and forgets the payment of coin %s, which %s had confirmed at %v",
-				n.name, m.Coin, since.Who, since)
+				n.name, scenarios.Subject{Value: m.Coin}, since.Who, since)
 			if e, spent := n.spent[m.Coin]; spent {
 				n.final = scenarios.Violated("%s changes to a longer chain, in which coin %s belongs to %s: %s had confirmed at %v that it belongs to %s",
-					n.name, m.Coin, e.To, since.Who, since, m.To)
+					n.name, scenarios.Subject{Value: m.Coin}, e.To, since.Who, since, m.To)
 			}
 			n.final.Event = p.World().Events()
 		}

@@ -121,7 +121,9 @@ func (c *cluster) observe(p *sim.Proc, id ID, phase Phase) {
 	}
 	switch {
 	case !known:
-		c.decisions[id] = decision{phase, scenarios.Now(p, fmt.Sprintf("has %v a transaction", phase))}
+		at := scenarios.Now(p, fmt.Sprintf("has %v a transaction", phase))
+		at.Pledge = scenarios.Decided
+		c.decisions[id] = decision{phase, at}
 	case first.phase != phase && c.split.Verdict == checker.OK:
 		c.split = scenarios.Violated("%s has %v a transaction that %s has %v at %v", p.Node().Name(), phase, first.at.Who, first.phase, first.at)
 		c.split.Event = p.World().Events()

@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -113,8 +114,9 @@ func (o *Oracle) judgeWrites() scenarios.Result {
 		return scenarios.Result{Verdict: checker.Unknown, Reason: "no server leads at the end"}
 	}
 	if lost := o.Lost(); len(lost) > 0 {
-		res := scenarios.Violated("%d of %d acknowledged writes are lost, the first of them is entry %d of %s %d: %v",
-			len(lost), o.writes, lost[0].Index, o.Epoch, lost[0].Epoch, o.entries[lost[0]].content)
+		res := scenarios.Violated("%d of %d acknowledged writes are lost, the first of them is %v of %v: %v",
+			len(lost), o.writes, scenarios.Entry(lost[0].Index), o.era(lost[0].Epoch), o.entries[lost[0]].content)
+		res.Summary = fmt.Sprintf("%d of %d acknowledged writes are lost", len(lost), o.writes)
 		if name, event := o.lostTo(lost[0]); name != "" {
 			res.Nodes, res.Event = []string{name}, event
 		}
@@ -137,8 +139,8 @@ func (o *Oracle) judgeServers() scenarios.Result {
 			return scenarios.Violated("%s is down at the end", name)
 		}
 		if now := s.View(); now.Applied < o.mark.Index || !now.Log.Has(o.mark.Position) {
-			return scenarios.Violated("%s is still at entry %d of %s %d at the end, but entry %d of %s %d existed half the settle time earlier",
-				name, now.Applied, o.Epoch, now.Log.Epoch(now.Applied), o.mark.Index, o.Epoch, o.mark.Epoch)
+			return scenarios.Violated("%s is still at %v of %v at the end, but %v of %v existed half the settle time earlier",
+				name, scenarios.Entry(now.Applied), o.era(now.Log.Epoch(now.Applied)), scenarios.Entry(o.mark.Index), o.era(o.mark.Epoch))
 		}
 	}
 	return scenarios.Result{Verdict: checker.OK}

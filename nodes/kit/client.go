@@ -42,6 +42,9 @@ func (a Answer) String() string {
 	return [...]string{Redirect: "redirect", Unsure: "unsure", Rejected: "rejected"}[a.Status]
 }
 
+// Refused reports whether the server has not confirmed the request. Stories ask for it.
+func (a Answer) Refused() bool { return a.Status != Done }
+
 // Retry says when a request is sent again. The zero Retry sends it at once, without a limit.
 type Retry struct {
 	// Backoff is the mean pause before the first retry. Every further pause is twice as long, up to

@@ -10,17 +10,17 @@ import (
 )
 
 // difference says what is wrong with the state of a server.
-func (o *Oracle) difference(s Server, now *View) string {
+func (o *Oracle) difference(s Server, now *View) (format string, args []any) {
 	o.right.Limit = s.State().Limit
 	if right := o.right.Clone(); o.replay(right, &now.Log, now.Applied) {
-		if text := s.State().Differs(right); text != "" {
-			return text
+		if format, args := s.State().difference(right); format != "" {
+			return format, args
 		}
 	}
 	if !slices.Equal(now.Members, o.members) {
-		return fmt.Sprintf("has the members %s, but the leader has %s", strings.Join(now.Members, " "), strings.Join(o.members, " "))
+		return "has the members %s, but the leader has %s", []any{strings.Join(now.Members, " "), strings.Join(o.members, " ")}
 	}
-	return "has another state than the first server that applied it"
+	return "has another state than the first server that applied it", nil
 }
 
 // replay applies the entries of a log to a store. It returns false if the oracle lacks one of them.
@@ -65,6 +65,12 @@ func (o *Oracle) carriesOut(p *sim.Proc, s Server, log *Epochs, at Position) {
 
 // Differs says what is wrong with a store if the other one is right, or returns "".
 func (s *Store) Differs(right *Store) string {
+	format, args := s.difference(right)
+	return fmt.Sprintf(format, args...)
+}
+
+// difference is [Store.Differs] with the values apart, for the story.
+func (s *Store) difference(right *Store) (format string, args []any) {
 	for _, key := range keysOf(s.Objects, right.Objects) {
 		has, expected := s.Read(key), right.Read(key)
 		if has == expected {
@@ -72,25 +78,25 @@ func (s *Store) Differs(right *Store) string {
 		}
 		for _, e := range right.Objects[key].Elements {
 			if !slices.Contains(s.Objects[key].Elements, e) {
-				return fmt.Sprintf("lacks %v in %s, although its log adds it", e, key)
+				return "lacks %v in %s, although its log adds it", []any{e, key}
 			}
 		}
-		return fmt.Sprintf("has %s=%v, but its log leads to %s=%v", key, has, key, expected)
+		return "has %s=%v, but its log leads to %s=%v", []any{key, has, key, expected}
 	}
 	for _, client := range keysOf(s.Sessions, right.Sessions) {
 		switch has, expected := s.Sessions[client].Seq, right.Sessions[client].Seq; {
 		case has == 0 && expected != 0:
-			return fmt.Sprintf("has forgotten that it carried out command %d of session %s", expected, client)
+			return "has forgotten that it carried out command %d of session %s", []any{expected, client}
 		case has != expected:
-			return fmt.Sprintf("takes command %d of session %s for the last, but it is command %d", has, client, expected)
+			return "takes command %d of session %s for the last, but it is command %d", []any{has, client, expected}
 		}
 	}
 	for _, key := range keysOf(s.Objects, right.Objects) {
 		if s.Objects[key].Sum != right.Objects[key].Sum {
-			return fmt.Sprintf("has carried out other writes to %s than those in its log", key)
+			return "has carried out other writes to %s than those in its log", []any{key}
 		}
 	}
-	return ""
+	return "", nil
 }
 
 // keysOf returns the keys of two maps, sorted.

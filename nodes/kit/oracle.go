@@ -120,12 +120,15 @@ func (o *Oracle) Age(p *sim.Proc, at Position) time.Duration {
 
 // stored returns the moment at which the first server had an entry on its disk.
 func (o *Oracle) stored(at Position, e entry) scenarios.Earlier {
-	content := strings.TrimSpace(fmt.Sprint(e.content))
-	if content == "" {
+	var content any = e.content
+	if strings.TrimSpace(fmt.Sprint(content)) == "" {
 		content = "a no-op"
 	}
-	return scenarios.Earlier{At: e.born, Event: e.event, Who: e.by.node.Name(), Text: fmt.Sprintf("has entry %d of %s %d on its disk: %s", at.Index, o.Epoch, at.Epoch, content)}
+	when := scenarios.Earlier{At: e.born, Event: e.event, Who: e.by.node.Name()}
+	return when.Saying("has %v of %v on its disk: %v", scenarios.Entry(at.Index), o.era(at.Epoch), content)
 }
+
+func (o *Oracle) era(epoch uint64) scenarios.Era { return scenarios.Era{Name: o.Epoch, Number: epoch} }
 
 // NewOracle returns an oracle for one cluster.
 func NewOracle() *Oracle {
@@ -177,7 +180,8 @@ func (o *Oracle) Look(p *sim.Proc, s Server) {
 	}
 	was.at, was.sum = at, now.Sum
 	if sum, ok := o.states[at]; ok && sum != now.Sum {
-		format, args := "after entry %d of %s %d, %s %s", []any{at.Index, o.Epoch, at.Epoch, name, o.difference(s, &now)}
+		wrong, values := o.difference(s, &now)
+		format, args := "after %v of %v, %s "+wrong, append([]any{scenarios.Entry(at.Index), o.era(at.Epoch), name}, values...)
 		if next := now.Log.At(at.Index + 1); o.states[next] == now.Sum {
 			format, args = format+": its state already includes entry %d, which it applies next", append(args, next.Index)
 		}
@@ -216,14 +220,17 @@ func (o *Oracle) booted(p *sim.Proc, was *observed, now *View) {
 	}
 	switch then := was.promised; {
 	case !now.Log.Has(was.told):
-		was.when.told.Text = fmt.Sprintf("acknowledges entry %d of %s %d", was.told.Index, o.Epoch, was.told.Epoch)
-		o.fail(p, Persistence, "%s acknowledged entry %d of %s %d at %v, crashed, and lost it", name, was.told.Index, o.Epoch, was.told.Epoch, was.when.told)
+		was.when.told = was.when.told.Saying("acknowledges %v of %v", scenarios.Entry(was.told.Index), o.era(was.told.Epoch))
+		o.fail(p, Persistence, "%s acknowledged %v of %v at %v, crashed, and lost it",
+			name, scenarios.Entry(was.told.Index), o.era(was.told.Epoch), was.when.told)
 	case now.Epoch < then.Epoch:
-		was.when.promised.Text = fmt.Sprintf("promises %s %d", o.Epoch, then.Epoch)
-		o.fail(p, Persistence, "%s promised %s %d at %v, crashed, and restarted in %s %d", name, o.Epoch, then.Epoch, was.when.promised, o.Epoch, now.Epoch)
+		was.when.promised = was.when.promised.Saying("promises %v", o.era(then.Epoch))
+		o.fail(p, Persistence, "%s promised %v at %v, crashed, and restarted in %v",
+			name, o.era(then.Epoch), was.when.promised, o.era(now.Epoch))
 	case now.Epoch == then.Epoch && then.Leader != "" && now.Leader != then.Leader:
-		was.when.promised.Text = fmt.Sprintf("votes for %s in %s %d", then.Leader, o.Epoch, then.Epoch)
-		o.fail(p, Persistence, "%s voted for %s in %s %d at %v, crashed, and lost its vote", name, then.Leader, o.Epoch, then.Epoch, was.when.promised)
+		was.when.promised = was.when.promised.Saying("votes for %s in %v", then.Leader, o.era(then.Epoch))
+		o.fail(p, Persistence, "%s voted for %s in %v at %v, crashed, and lost its vote",
+			name, then.Leader, o.era(then.Epoch), was.when.promised)
 	}
 	was.log = Epochs{}
 }
@@ -242,14 +249,14 @@ func (o *Oracle) compareLog(p *sim.Proc, was *observed, now *View) {
 		case !known:
 			o.entries[at] = here
 		case here.content != there.content:
-			o.fail(p, LogMatching, "%s has %v as entry %d of %s %d, but %s had %v there at %v",
-				name, here.content, i, o.Epoch, at.Epoch, first.node.Name(), there.content, o.stored(at, there))
+			o.fail(p, LogMatching, "%s has %v as %v of %v, but %s had %v there at %v",
+				name, here.content, scenarios.Entry(i), o.era(at.Epoch), first.node.Name(), there.content, o.stored(at, there))
 		case here.before != there.before && first == was:
-			o.fail(p, LogMatching, "%s keeps entry %d of %s %d, which it had at %v, but has replaced entry %d by one of %s %d",
-				name, i, o.Epoch, at.Epoch, o.stored(at, there), i-1, o.Epoch, here.before)
+			o.fail(p, LogMatching, "%s keeps %v of %v, which it had at %v, but has replaced %v by one of %v",
+				name, scenarios.Entry(i), o.era(at.Epoch), o.stored(at, there), scenarios.Entry(i-1), o.era(here.before))
 		case here.before != there.before:
-			o.fail(p, LogMatching, "%s has entry %d of %s %d after one of %s %d, but in the log of %s, it came after one of %s %d at %v",
-				name, i, o.Epoch, at.Epoch, o.Epoch, here.before, first.node.Name(), o.Epoch, there.before, o.stored(at, there))
+			o.fail(p, LogMatching, "%s has %v of %v after one of %v, but in the log of %s, it came after one of %v at %v",
+				name, scenarios.Entry(i), o.era(at.Epoch), o.era(here.before), first.node.Name(), o.era(there.before), o.stored(at, there))
 		}
 	}
 	was.log, was.first = now.Log, now.First
@@ -287,7 +294,7 @@ func (o *Oracle) lead(p *sim.Proc, name string, now *View) {
 	for _, l := range o.leaders {
 		if l.epoch == now.Epoch {
 			if l.name != name {
-				o.fail(p, OneLeader, "%s and %s both lead in %s %d", l.name, name, o.Epoch, now.Epoch)
+				o.fail(p, OneLeader, "%s and %s both lead in %v", l.name, name, o.era(now.Epoch))
 			}
 			return
 		}
@@ -298,8 +305,8 @@ func (o *Oracle) lead(p *sim.Proc, name string, now *View) {
 	// A server can win an old epoch when later ones have begun, if the votes took long to arrive.
 	for _, c := range slices.Backward(o.commits) {
 		if c.binds(now.Epoch) && !now.Log.Has(c.last) {
-			o.fail(p, LeaderCompleteness, "%s leads in %s %d without entry %d of %s %d, which is committed",
-				name, o.Epoch, now.Epoch, c.last.Index, o.Epoch, c.last.Epoch)
+			o.fail(p, LeaderCompleteness, "%s leads in %v without %v of %v, which is committed",
+				name, o.era(now.Epoch), scenarios.Entry(c.last.Index), o.era(c.last.Epoch))
 			break
 		}
 	}
@@ -312,7 +319,8 @@ func (o *Oracle) commit(p *sim.Proc, name string, now *View) {
 	if last.Index <= o.committed.Length {
 		if !o.committed.Has(last) {
 			first := o.committed.At(last.Index)
-			format, args := "%s takes entry %d of %s %d for committed, but the committed one is of %s %d", []any{name, last.Index, o.Epoch, last.Epoch, o.Epoch, first.Epoch}
+			format := "%s takes %v of %v for committed, but the committed one is of %v"
+			args := []any{name, scenarios.Entry(last.Index), o.era(last.Epoch), o.era(first.Epoch)}
 			if e, known := o.entries[first]; known {
 				format, args = format+", which %s had at %v", append(args, e.by.node.Name(), o.stored(first, e))
 			}
@@ -329,8 +337,8 @@ func (o *Oracle) commit(p *sim.Proc, name string, now *View) {
 	o.commits = append(o.commits, c)
 	for _, l := range o.leaders {
 		if c.binds(l.epoch) && !l.log.Has(last) {
-			o.fail(p, LeaderCompleteness, "%s leads in %s %d without entry %d of %s %d, which is committed now",
-				l.name, o.Epoch, l.epoch, last.Index, o.Epoch, last.Epoch)
+			o.fail(p, LeaderCompleteness, "%s leads in %v without %v of %v, which is committed now",
+				l.name, o.era(l.epoch), scenarios.Entry(last.Index), o.era(last.Epoch))
 		}
 	}
 }
@@ -340,6 +348,7 @@ func (o *Oracle) commit(p *sim.Proc, name string, now *View) {
 func (o *Oracle) Promise(p *sim.Proc, s Server, last uint64) {
 	was, now := o.known(p.Node().Name()), s.View()
 	when := scenarios.Now(p, "")
+	when.Pledge = scenarios.Promised
 	if now.Epoch != was.promised.Epoch || now.Leader != was.promised.Leader {
 		was.when.promised = when
 	}
@@ -353,8 +362,8 @@ func (o *Oracle) Promise(p *sim.Proc, s Server, last uint64) {
 // only until a newer epoch has a leader.
 func (o *Oracle) Serve(p *sim.Proc, s Server, action func() string) {
 	if newest, now := o.newest(), s.View(); now.Epoch < newest.epoch {
-		o.fail(p, Fenced, "%s %s as leader of %s %d, but %s already leads in %s %d",
-			p.Node().Name(), action(), o.Epoch, now.Epoch, newest.name, o.Epoch, newest.epoch)
+		o.fail(p, Fenced, "%s %s as leader of %v, but %s already leads in %v",
+			p.Node().Name(), action(), o.era(now.Epoch), newest.name, o.era(newest.epoch))
 	}
 }
 

@@ -1,7 +1,6 @@
 package outbox
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -16,7 +15,8 @@ func (c *cluster) committed(p *sim.Proc, application string, change Change) {
 	if c.Way == dualWrite {
 		by = application
 	}
-	c.commits[change.ID] = commit{by, scenarios.Now(p, fmt.Sprintf("has committed change %d: %s=%v", change.ID, change.Key, change.Value))}
+	at := scenarios.Now(p, "").Saying("has committed change %d: %s=%v", change.ID, change.Key, change.Value)
+	c.commits[change.ID] = commit{by, at}
 }
 
 // arrived is called when a change takes effect in the index.

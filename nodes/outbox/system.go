@@ -34,7 +34,7 @@ var System = &scenarios.System{
 			Chance: "committed change", Count: countSettled, AtEnd: true, Judge: judgeDelivery},
 		{Name: "convergence", Claim: "at the end, the index has the last value of each row",
 			Chance: "committed change", Count: countSettled, AtEnd: true, Judge: judgeRows},
-		{Name: "once", Claim: "no change counts twice",
+		{Name: "once", Claim: "no change counts twice", Repeats: true,
 			Chance: "change in the index", Count: countArrived, AtEnd: true, Judge: judgeEffects},
 	},
 	Mutants: kit.Mutants[mutants](),

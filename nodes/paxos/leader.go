@@ -58,7 +58,7 @@ func (s *server) scout(p *sim.Proc) {
 	}
 	s.next, s.covers = s.Applied+1, covers
 	s.Lead(p)
-	s.Milestone(p, fmt.Sprintf("becomes leader of ballot %d", ballot))
+	s.Milestonef(p, "becomes leader of %v", scenarios.Era{Name: "ballot", Number: ballot})
 	last := s.Applied
 	for slot := range accepted { // order-free: a maximum
 		last = max(last, slot)

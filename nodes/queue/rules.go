@@ -18,7 +18,8 @@ func (c *cluster) accepts(p *sim.Proc, from string, m Store) {
 	}
 }
 
-func (e Event) subject() scenarios.Subject {
+// Subject returns the send of the event, for stories.
+func (e Event) Subject() scenarios.Subject {
 	return scenarios.Subject{Name: e.Key, Value: e.Value.String()}
 }
 
@@ -26,14 +27,14 @@ func (e Event) subject() scenarios.Subject {
 func (c *cluster) fails(p *sim.Proc, e Event, partition int) {
 	if c.poisoned(e) {
 		text := fmt.Sprintf("fails at %v whenever it tries, so all later events of partition %d wait behind it", e, partition)
-		c.Remark(e.subject(), scenarios.Now(p, text))
+		c.Remark(e.Subject(), scenarios.Now(p, text))
 	}
 }
 
 // takes is called when a primary is asked to append an event.
 func (c *cluster) takes(p *sim.Proc, e Event) {
 	if !c.Flush {
-		c.Remark(e.subject(), scenarios.Now(p, fmt.Sprintf("takes %v, and will confirm it without waiting for any disk", e)))
+		c.Remark(e.Subject(), scenarios.Now(p, fmt.Sprintf("takes %v, and will confirm it without waiting for any disk", e)))
 	}
 }
 
@@ -80,11 +81,11 @@ func (b *broker) serves(p *sim.Proc, partition, after, end int) {
 		oldest := r.Entries[after].Data.Event
 		text := fmt.Sprintf("holds %d events of partition %d that wait for a consumer, from %v on: the highest lag", lag, partition, oldest)
 		*top = backlog{partition, oldest, scenarios.Now(p, text), true}
-		b.Point(oldest.subject(), top.peak)
+		b.Point(oldest.Subject(), top.peak)
 	case top.open && partition == top.partition && lag == 0:
 		top.open = false
 		text := fmt.Sprintf("has no more events for the consumer of partition %d: it has caught up", partition)
-		b.Point(top.oldest.subject(), top.peak, scenarios.Now(p, text))
+		b.Point(top.oldest.Subject(), top.peak, scenarios.Now(p, text))
 	}
 	b.counts.Lag = max(b.counts.Lag, lag)
 }

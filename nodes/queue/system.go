@@ -223,7 +223,7 @@ func outside(r *scenarios.Run, count map[Event]int, least, most int) (bad []chec
 
 func judge(r *scenarios.Run, count map[Event]int, least, most int, problem string) scenarios.Result {
 	if bad, sent := outside(r, count, least, most); len(bad) > 0 {
-		return scenarios.Violated("%d of %d acknowledged events are %s, the first of them by %v", len(bad), sent, problem, bad[0])
+		return scenarios.ViolatedBy(bad[0], "%d of %d acknowledged events are %s", len(bad), sent, problem)
 	}
 	return scenarios.Result{Verdict: checker.OK}
 }

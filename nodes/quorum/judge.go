@@ -196,7 +196,7 @@ func lostElements(r *scenarios.Run) (lost []checker.Operation, added int) {
 
 func keepsElements(r *scenarios.Run) scenarios.Result {
 	if lost, added := lostElements(r); len(lost) > 0 {
-		return scenarios.Violated("%d of %d acknowledged elements are lost, the first of them by %v", len(lost), added, lost[0])
+		return scenarios.ViolatedBy(lost[0], "%d of %d acknowledged elements are lost", len(lost), added)
 	}
 	return ok
 }

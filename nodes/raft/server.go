@@ -2,12 +2,12 @@ package raft
 
 import (
 	"fmt"
-	"strconv"
 
 	etcd "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -176,7 +176,7 @@ func (s *server) update(p *sim.Proc, rd *etcd.Ready) {
 	if newRole {
 		s.redrawClock(p)
 		if s.role == etcd.StateLeader {
-			s.Milestone(p, "becomes leader of term "+strconv.FormatUint(s.hard.Term, 10))
+			s.Milestonef(p, "becomes leader of %v", scenarios.Era{Name: "term", Number: s.hard.Term})
 		}
 	}
 	if changed || newRole {

@@ -150,6 +150,9 @@ func (w *Message) Size() int {
 // TraceName names the message in traces by its type.
 func (w *Message) TraceName() string { return w.Type.String() }
 
+// Refused reports whether the message denies a vote or rejects entries. Stories ask for it.
+func (w *Message) Refused() bool { return w.Reject }
+
 // String returns the message in a line: "MsgApp term 3 after 2/17, entries 18-19, commit 17".
 func (w *Message) String() string {
 	var b strings.Builder

@@ -2,7 +2,6 @@ package replica
 
 import (
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
@@ -204,7 +203,7 @@ func (m *monitor) failOver(p *sim.Proc, epoch uint64) {
 		least = len(m.Servers()) - m.need
 	}
 	if len(servers) < least {
-		m.Milestone(p, fmt.Sprintf("cannot start epoch %d: %s answered, %d needed", epoch, record.Count(len(servers), "server"), least))
+		m.Milestonef(p, "cannot start %v: %s answered, %d needed", era(epoch), record.Count(len(servers), "server"), least)
 		return
 	}
 	best := servers[0]
@@ -214,7 +213,7 @@ func (m *monitor) failOver(p *sim.Proc, epoch uint64) {
 		}
 	}
 	m.promotes(p, best, servers)
-	m.Milestone(p, fmt.Sprintf("promotes %s (log up to entry %d) to primary of epoch %d", best.name, best.last.Index, epoch))
+	m.Milestonef(p, "promotes %s (log up to entry %d) to primary of %v", best.name, best.last.Index, era(epoch))
 	if _, err := sim.Call[any](p, best.name, Promote{epoch}, m.DownAfter); err == nil {
 		m.learn(p, epoch, best.name)
 	}

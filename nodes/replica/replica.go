@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -78,7 +79,7 @@ func (s *server) drop(p *sim.Proc, after uint64) {
 	s.divergent += dropped
 	s.Milestone(p, fmt.Sprintf("drops %s that %s does not have, after entry %d", record.Count(dropped, "entry"), s.Leader, after))
 	if lost > 0 {
-		s.Milestone(p, "loses "+record.Count(lost, "acknowledged write"))
+		s.Milestonef(p, "loses %v", scenarios.LostWrites(lost))
 	}
 	s.Truncate(p, after)
 	s.committed = min(s.committed, s.Length)

@@ -112,3 +112,6 @@ func (g *Group) promotes(p *sim.Proc, best found, servers []found) {
 			name, best.name, record.Count(len(servers), "server"), least)
 	}
 }
+
+// era returns an epoch as stories read it.
+func era(epoch uint64) scenarios.Era { return scenarios.Era{Name: "epoch", Number: epoch} }

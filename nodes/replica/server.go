@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
@@ -101,7 +100,7 @@ func (s *server) learn(p *sim.Proc, epoch uint64, primary string) {
 		return
 	}
 	if s.Leads {
-		s.Milestone(p, fmt.Sprintf("steps down: epoch %d has begun", epoch))
+		s.Milestonef(p, "steps down: %v has begun", era(epoch))
 	}
 	s.tail = 0
 	s.Accept(p, epoch, primary)
@@ -133,7 +132,7 @@ func (s *server) promote(p *sim.Proc, m Promote) error {
 		return sim.ErrRefused
 	}
 	s.Accept(p, m.Epoch, s.name)
-	s.Milestone(p, fmt.Sprintf("becomes primary of epoch %d from entry %d", s.Epoch, s.Length+1))
+	s.Milestonef(p, "becomes primary of %v from entry %d", era(s.Epoch), s.Length+1)
 	s.lead(p)
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 // noted is called when an order service has written what it knows of a saga to its disk.
 func (s *orders) noted(p *sim.Proc, g *saga) {
 	if _, known := s.begun[g.ID]; !known {
-		s.begun[g.ID] = scenarios.Now(p, "has begun order "+g.ID)
+		s.begun[g.ID] = scenarios.Now(p, "").Saying("has begun order %s", g.ID)
 	}
 	s.notes[g.ID] = max(s.notes[g.ID], g.Begun)
 }

@@ -38,7 +38,7 @@ var System = &scenarios.System{
 	Checks: []scenarios.Check{
 		{Name: "atomic", Claim: "all services do their step of an order, or all that have done it undo it",
 			Chance: "end of a saga"},
-		{Name: "once", Claim: "no service does or undoes a step twice",
+		{Name: "once", Claim: "no service does or undoes a step twice", Repeats: true,
 			Chance: "step"},
 		{Name: "ends", Claim: "every saga ends",
 			Liveness: true, AtEnd: true, Judge: judgeEnds},

@@ -1,11 +1,19 @@
 package search
 
-import "github.com/orrery-sim/orrery/checker"
+import (
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/scenarios"
+)
 
 // Document is what the index stores. It never changes.
 type Document struct {
 	Word  string // what searches look for
 	Value checker.Value
+}
+
+// Subject returns the write of the document, for stories.
+func (d Document) Subject() scenarios.Subject {
+	return scenarios.Subject{Name: d.Word, Value: d.Value.String()}
 }
 
 // String returns a text such as "k7=12".

@@ -1,10 +1,10 @@
 package zab
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/orrery-sim/orrery/nodes/kit"
+	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -47,7 +47,7 @@ func (s *server) lead(p *sim.Proc) {
 	}
 	s.role = "leading"
 	s.Lead(p)
-	s.Milestone(p, fmt.Sprintf("becomes leader of epoch %d", t.epoch))
+	s.Milestonef(p, "becomes leader of %v", scenarios.Era{Name: "epoch", Number: t.epoch})
 	if s.CommitsInherited {
 		s.inherits(p)
 		s.Apply(p, s.Length)

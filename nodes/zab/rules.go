@@ -82,7 +82,8 @@ func (c *cluster) changes(p *sim.Proc, client string, m Use) {
 				text := "checks no tokens, so it accepts a change by " + client + ", whose session has lost the lock meanwhile"
 				c.Remark(scenarios.Subject{}, scenarios.Now(p, text), got)
 			}
-			last.at.Text = fmt.Sprintf("accepts a change by %s with token %d", last.client, last.token)
+			last.at = last.at.Saying("accepts a change by %s with token %d", last.client, last.token)
+			last.at.Pledge = scenarios.Promised
 			p.Fail("one-writer", "%s changes what %s protects with token %d, after %s did with token %d at %v",
 				client, m.Lock, m.Token, last.client, last.token, last.at)
 		}

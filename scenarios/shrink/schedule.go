@@ -39,11 +39,7 @@ func actionsIn(log []faults.LogEntry, run time.Duration, line string) faults.Sch
 		if d.Undo || d.Skipped != "" || line != "" && d.Fault != line {
 			continue
 		}
-		what, err := faults.ParseStep(d.Text)
-		if err != nil {
-			continue // the result is smaller, and is tried like any other
-		}
-		f := faults.Fault{When: faults.When{At: d.At}, Step: what}
+		f := faults.Fault{When: faults.When{At: d.At}, Step: d.Action}
 		for j := i + 1; j < len(log); j++ {
 			if e := log[j]; e.Undo && !ended[j] && e.Fault == d.Fault && e.Text == d.Text {
 				ended[j] = true

@@ -27,7 +27,7 @@ func watchShutdowns(w *sim.World, schedule faults.Schedule) (isCutShort *bool) {
 		case sim.KindSignal:
 			stopping[e.Node] = true
 		case sim.KindCrash:
-			*isCutShort = *isCutShort || stopping[e.Node] && e.Text != "exited"
+			*isCutShort = *isCutShort || stopping[e.Node] && e.Text != sim.EndExited
 			delete(stopping, e.Node)
 		}
 	}))

@@ -3,12 +3,13 @@ package story
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
-// breach tells which rule a server had broken before the claim c broke, or in an outage, if c is nil. Of several
-// breaches, it tells the one that shares the most with the failure: its operation, or names and numbers in the verdict.
+// breach tells which rule a server had broken before the claim c broke, or before an outage. Of several breaches, it
+// tells the one that shares the most with the failure: its operation, or the names and numbers that both mention.
 func (t *telling) breach(c *scenarios.Result) {
 	begin, end, roots, about := uint64(0), c.Event, map[uint64]int{}, slices.Clone(c.Nodes)
 	ofTransactions := len(c.Operations) > 0 && c.Operations[0].Key == ""
@@ -16,7 +17,7 @@ func (t *telling) breach(c *scenarios.Result) {
 		about = append(about, t.follows.Name)
 	}
 	if len(c.Operations) == 0 { // else it has numbers of operations
-		about = append(about, mentions(c.Reason)...)
+		about = append(about, identifiers(c.Mentions)...)
 	} else if losesWrite(c) {
 		begin = c.Operations[0].CallEvent
 	}
@@ -37,7 +38,7 @@ func (t *telling) breach(c *scenarios.Result) {
 			about = append(about, from.Peer, value)
 			// A read can spread its wrong value, as with a read repair. That is a result of the harm.
 			echoes = func(b *scenarios.Breach) bool {
-				return b.Event > from.Message && slices.Contains(mentions(b.Text), value)
+				return b.Event > from.Message && slices.Contains(identifiers(b.Mentions()), value)
 			}
 		}
 		if w := t.missed(ops); w != nil {
@@ -51,10 +52,7 @@ func (t *telling) breach(c *scenarios.Result) {
 	best := -1
 	for i := range t.report.Breaches() {
 		b := &t.report.Breaches()[i]
-		if end != 0 && b.Event > end || !t.run.Has(b.Event) || t.isElsewhere(b.Text) {
-			continue
-		}
-		if write := assignment.FindStringSubmatch(b.Text); write != nil && len(c.Moments) > 0 && t.isOther(write[1], c) {
+		if end != 0 && b.Event > end || !t.run.Has(b.Event) || t.isElsewhere(b, c) {
 			continue
 		}
 		score := 0
@@ -64,7 +62,7 @@ func (t *telling) breach(c *scenarios.Result) {
 		if root := t.run.Context(b.Event).Root; root != 0 {
 			score += roots[root] * (2*len(about) + 1)
 		}
-		for _, word := range mentions(b.Text) {
+		for _, word := range identifiers(b.Mentions()) {
 			if slices.Contains(about, word) {
 				score += 2
 			}
@@ -81,9 +79,14 @@ func (t *telling) breach(c *scenarios.Result) {
 	}
 	text := top.Text
 	if !ofTransactions { // which have several keys
-		text = focused(text, t.follows)
+		text = t.focused(top)
 	}
-	t.because(99, top.Event, "%s.", text)
+	rule := t.add(99, top.Event, nil, text+".")
+	rule.place, rule.cause = asCause, cause{text: rule.Text, kind: top.Text, breach: true}
+	rule.cause.timed = len(top.Earlier) > 0 || ofType[time.Duration](top.Mentions()) != nil
+	if text != top.Text {
+		rule.cause.text = top.Text + "."
+	}
 	for _, m := range top.Earlier {
 		if m.Text != "" {
 			t.because(96, m.Event, "%s %s.", m.Who, m.Text)
@@ -92,17 +95,39 @@ func (t *telling) breach(c *scenarios.Result) {
 	t.explained = top.Event
 }
 
-// isOther reports whether the story follows a write of another key, for a check that names no operation.
-func (t *telling) isOther(key string, c *scenarios.Result) bool {
-	return len(c.Operations) == 0 && t.follows.Value != "" && t.follows.Name != key
+// isElsewhere reports whether a breach is about another key than the write that the story follows, and cannot be told without
+// that key: it mentions keys several times, or the story also has the moments of the check c, which are about its own write.
+func (t *telling) isElsewhere(b *scenarios.Breach, c *scenarios.Result) bool {
+	if t.follows.Value == "" {
+		return false
+	}
+	mentionsOtherWrite := b.About.Value != "" && b.About.Name != t.follows.Name && slices.Contains(identifiers(b.Mentions()), b.About.Name)
+	return t.isAboutOtherKey(b) && countKeys(b) > 1 || mentionsOtherWrite && len(c.Operations) == 0 && len(c.Moments) > 0
 }
 
-var (
-	numbered = regexp.MustCompile(`[\w.]*\d\w*`)
-	duration = regexp.MustCompile(`^[\d.]+[mnuµ]?s$`)
-)
+// plainKey matches the keys of the built-in workloads. They are all alike, so a rule that broke for one can explain another.
+var plainKey = regexp.MustCompile(`^k\d+$`)
 
-// mentions returns the names and numbers in a text, except its times: two texts with equal ones are about the same thing.
-func mentions(text string) []string {
-	return slices.DeleteFunc(numbered.FindAllString(text, -1), duration.MatchString)
+func (t *telling) isAboutOtherKey(b *scenarios.Breach) bool {
+	arePlain := plainKey.MatchString(b.About.Name) && plainKey.MatchString(t.follows.Name)
+	return arePlain && !slices.Contains(identifiers(b.Mentions()), t.follows.Name)
+}
+
+// countKeys returns how often a breach mentions a plain key.
+func countKeys(b *scenarios.Breach) int {
+	return len(slices.DeleteFunc(identifiers(b.Mentions()), func(name string) bool { return !plainKey.MatchString(name) }))
+}
+
+// focused returns the text of a breach without its key, if that is not the one that the story follows.
+func (t *telling) focused(b *scenarios.Breach) string {
+	if !t.isAboutOtherKey(b) || countKeys(b) != 1 {
+		return b.Text
+	}
+	key := regexp.MustCompile(`\b` + b.About.Name + `(=\d+)?\b`) // a plain key needs no quotes
+	return key.ReplaceAllStringFunc(b.Text, func(found string) string {
+		if found == b.About.Name {
+			return "another key"
+		}
+		return "a value of another key"
+	})
 }

@@ -1,9 +1,8 @@
 package story
 
 import (
+	"cmp"
 	"context"
-	"slices"
-	"strings"
 
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -16,60 +15,63 @@ const mostCauses = 10
 // the story of the lowest seed of each group, so it repeats some runs.
 func Causes(ctx context.Context, s scenarios.Sweep, sum *scenarios.Summary) {
 	var merged []scenarios.Cause
+	places := map[string]int{} // in merged, by the kind of a cause
 	for i, c := range sum.Causes {
+		var found cause
 		if i < mostCauses && c.First.Outcome == sim.Violated.String() {
-			c.Text = cause(ctx, s, c.First.Seed)
+			found = causeOf(ctx, s, c.First.Seed)
+			c.Text = found.text
 		}
-		same := func(m scenarios.Cause) bool {
-			return c.Text != "" && scenarios.Alike(clause(m.Text)) == scenarios.Alike(clause(c.Text))
+		kind := scenarios.Alike(found.kind)
+		if place, known := places[kind]; known && kind != "" {
+			merged[place].Merge(c)
+			continue
 		}
-		if i := slices.IndexFunc(merged, same); i >= 0 {
-			merged[i].Merge(c)
-		} else {
-			merged = append(merged, c)
-		}
+		places[kind] = len(merged)
+		merged = append(merged, c)
 	}
 	scenarios.SortCauses(merged)
 	sum.Causes = merged
 }
 
-// cause repeats a run that failed and returns the sentence of its story that names the cause, or "".
-func cause(ctx context.Context, s scenarios.Sweep, seed uint64) string {
-	o := s.Options
-	o.Seed = seed
-	run, err := scenarios.NewRun(s.Scenario, o)
-	if err != nil {
-		return ""
-	}
-	defer run.Close()
-	report := run.Execute(func() bool { return ctx.Err() != nil })
-	told, err := Tell(ctx, s.Scenario, o, report)
-	if err != nil || told == nil {
-		return ""
-	}
-	for _, b := range report.Breaches() { // a rule that a server broke
-		for _, x := range told.Sentences {
-			if strings.EqualFold(x.Text, b.Text+".") {
-				return x.Text
-			}
-			if strings.EqualFold(x.Text, focused(b.Text, told.Follows)+".") {
-				return b.Text + "."
-			}
-		}
-	}
-	for _, x := range told.Sentences {
-		if clause(x.Text) != x.Text {
-			return x.Text
-		}
-	}
-	return ""
+// cause is what a sentence of a story names as the cause of a failure. It is zero for most sentences.
+type cause struct {
+	text   string // a sentence that needs no story around it
+	kind   string // the part of it that failures with this cause share, except for names and numbers
+	breach bool   // a server broke a rule
+	timed  bool   // that rule mentions a time
 }
 
-// clause returns the part of a sentence that names the cause, if the rest is about the operation: that a server
-// confirms it too early, see [telling.early].
-func clause(sentence string) string {
-	if _, part, found := strings.Cut(sentence, " confirms it "); found {
-		return part
+// causeOf repeats a run that failed, and returns the cause that its story names.
+func causeOf(ctx context.Context, s scenarios.Sweep, seed uint64) cause {
+	o := s.Options
+	o.Seed = seed
+	report, err := scenarios.Execute(ctx, s.Scenario, o)
+	if err != nil {
+		return cause{}
 	}
-	return sentence
+	told, err := tell(ctx, s.Scenario, o, report)
+	if err != nil {
+		return cause{}
+	}
+	return told.cause
+}
+
+// cause returns the broken rule that the story tells, or else its first other cause. Call [draft.best] first.
+func (d *draft) cause() (first cause) {
+	for _, w := range d.told[:min(len(d.told), most)] {
+		if w.cause.breach {
+			return w.cause
+		}
+		first = cmp.Or(first, w.cause)
+	}
+	return first
+}
+
+// confirmation tells that a server has confirmed an operation. If it did so too early, see [telling.early], that is a cause.
+func (d *draft) confirmation(weight int, event uint64, operation, server, early string) {
+	w := d.add(weight, event, nil, operation+", and "+server+" confirms it"+early+".")
+	if early != "" {
+		w.cause = cause{text: w.Text, kind: early}
+	}
 }

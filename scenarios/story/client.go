@@ -2,9 +2,7 @@ package story
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -78,7 +76,7 @@ func (t *telling) history(ops []checker.Operation) {
 		case w.Outcome != checker.OutcomeOK || w.Return > op.Call:
 			t.say(90, w.CallEvent, nil, "%s begins to %s.", w.Client, strings.Replace(does(w), "s ", " ", 1))
 		case request != nil:
-			t.say(90, reply.Number, nil, "%s %s, and %s confirms it%s.", w.Client, does(w), keeper, cmp.Or(t.early(w, reply, x), before))
+			t.confirmation(90, reply.Number, w.Client+" "+does(w), keeper, cmp.Or(t.early(w, reply, x), before))
 		default:
 			t.say(90, w.ReturnEvent, nil, "%s %s and considers this done, but no server has confirmed it.", w.Client, does(w))
 		}
@@ -158,7 +156,7 @@ func (t *telling) voters(m scenarios.Moment) {
 	const soon, election = 5 * time.Second, time.Second
 	t.find(m.Event, max(t.run.ByTime(m.At-election), 1), func(e *sim.Event) bool {
 		name := record.Name(e.Body)
-		vote := name == "Vote" || strings.HasSuffix(name, "VoteResp") && !strings.Contains(name, "Pre") && !strings.Contains(record.Describe(e.Body), "reject")
+		vote := name == "Vote" || strings.HasSuffix(name, "VoteResp") && !strings.Contains(name, "Pre") && !refuses(e.Body)
 		if !vote || !arrives(e, m.Who) {
 			return false
 		}
@@ -212,8 +210,11 @@ func (t *telling) missed(ops []checker.Operation) (w *checker.Operation) {
 	return nil
 }
 
-// refusal matches answers of servers that have not carried out a request.
-var refusal = regexp.MustCompile(`^Answer (redirect|unsure|rejected)`)
+// refuses reports whether an answer says that the server has not carried out the request.
+func refuses(body any) bool {
+	answer, ok := body.(interface{ Refused() bool })
+	return ok && answer.Refused()
+}
 
 // confirmed returns the request of a write that a server confirmed, and the delivery of its answer, or nil.
 func (t *telling) confirmed(w *checker.Operation) (request, answer *sim.Event) {
@@ -237,7 +238,7 @@ func (t *telling) confirmed(w *checker.Operation) (request, answer *sim.Event) {
 	if answer == nil {
 		return nil, nil
 	}
-	if _, failed := answer.Body.(error); failed || refusal.MatchString(record.Describe(answer.Body)) {
+	if _, failed := answer.Body.(error); failed || refuses(answer.Body) {
 		return nil, nil
 	}
 	return request, answer
@@ -472,47 +473,52 @@ func (t *telling) crashed(node string, from, to uint64, weight int) (crash *sim.
 	if crash == nil {
 		return nil
 	}
-	disk := t.find(crash.Number, min(crash.Number+200, t.run.Events()), func(e *sim.Event) bool {
-		return e.Kind == sim.KindDisk && e.Node == node && e.At == crash.At && strings.HasPrefix(e.Text, "crash: ")
+	var lost undone
+	t.find(crash.Number, min(crash.Number+200, t.run.Events()), func(e *sim.Event) bool {
+		return e.Node == node && e.At == crash.At && lost.add(e)
 	})
-	loses := ""
-	if disk != nil {
-		loses = losses(disk.Text)
+	if lost == (undone{}) {
+		t.say(weight, crash.Number, nil, "%s.", record.Headline(crash))
+	} else {
+		t.say(weight, crash.Number, nil, "%s and loses %v.", record.Headline(crash), lost)
 	}
-	t.say(weight, crash.Number, nil, "%s%s.", record.Headline(crash), loses)
-	if boot := t.find(crash.Number, to, func(e *sim.Event) bool { return e.Kind == sim.KindBoot && e.Node == node }); boot != nil {
-		tells := func(s weighted) bool { return strings.HasPrefix(s.Text, record.Headline(boot)+" and ") }
-		if !slices.ContainsFunc(t.told, tells) {
-			t.say(weight-20, boot.Number, nil, "%s.", record.Headline(boot))
-		}
+	boot := t.find(crash.Number, to, func(e *sim.Event) bool { return e.Kind == sim.KindBoot && e.Node == node })
+	if boot != nil && !t.breaksRuleAtStart(boot) {
+		t.say(weight-20, boot.Number, nil, "%s.", record.Headline(boot))
 	}
 	return crash
 }
 
-var lost = regexp.MustCompile(`(\d+) of \d+ (unsynced writes|metadata operations)`)
+// breaksRuleAtStart reports whether the story tells of a rule that a node broke after it had started, and
+// before it had sent anything. That sentence is about the start already.
+func (t *telling) breaksRuleAtStart(boot *sim.Event) bool {
+	rule, ok := t.run.Event(t.explained)
+	acts := func(e *sim.Event) bool {
+		return e.Node == boot.Node && (e.Kind == sim.KindSend || e.Kind == sim.KindCrash)
+	}
+	return ok && rule.Node == boot.Node && rule.Number >= boot.Number && t.find(boot.Number, rule.Number, acts) == nil
+}
 
-// losses says what disks lost in a crash, from the texts of these events.
-func losses(text string) string {
-	var nouns, parts []string
-	sums := map[string]int{}
-	for _, m := range lost.FindAllStringSubmatch(text, -1) {
-		noun := "unsynced write"
-		if m[2] != noun+"s" {
-			noun = "unsynced file operation"
-		}
-		if n, _ := strconv.Atoi(m[1]); n > 0 {
-			if sums[noun] += n; !slices.Contains(nouns, noun) {
-				nouns = append(nouns, noun)
-			}
-		}
+// undone is what disks have lost in crashes.
+type undone struct{ writes, operations int }
+
+// add reports whether an event tells what a crash did to a disk, and adds that.
+func (u *undone) add(e *sim.Event) bool {
+	writes, operations, ok := e.CrashLoss()
+	u.writes += writes
+	u.operations += operations
+	return ok
+}
+
+func (u undone) String() string {
+	var parts []string
+	if u.writes > 0 {
+		parts = append(parts, record.Count(u.writes, "unsynced write"))
 	}
-	for _, noun := range nouns {
-		parts = append(parts, record.Count(sums[noun], noun))
+	if u.operations > 0 {
+		parts = append(parts, record.Count(u.operations, "unsynced file operation"))
 	}
-	if len(parts) == 0 {
-		return ""
-	}
-	return " and loses " + strings.Join(parts, " and ")
+	return list(parts)
 }
 
 // result tells what an operation returned, and from which node. If it should have reflected a write, its news, this can be
@@ -542,7 +548,7 @@ func (t *telling) result(op, news *checker.Operation, weight int) {
 		got = "nothing"
 	case op.Op != "read" && op.Output.IsNil():
 		if request, reply := t.confirmed(op); request != nil {
-			t.say(weight, reply.Number, nil, "%s %s, and %s confirms it%s.", op.Client, does(op), reply.Peer, t.early(op, reply, ""))
+			t.confirmation(weight, reply.Number, op.Client+" "+does(op), reply.Peer, t.early(op, reply, ""))
 		}
 		return
 	case op.Op != "read":

@@ -22,6 +22,7 @@ type weighted struct {
 	scenarios.Sentence
 	weight int
 	place  place
+	cause  cause
 }
 
 // place orders the sentences about one event.
@@ -52,14 +53,18 @@ func (d *draft) sayAt(where place, weight int, event uint64, format string, args
 
 // say adds a sentence about an event. If nodes is nil, the sentence belongs to the nodes that it names.
 func (d *draft) say(weight int, event uint64, nodes []string, format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
+	d.add(weight, event, nodes, fmt.Sprintf(format, args...))
+}
+
+// add is [draft.say]. It returns the sentence, which is valid until the next one is added.
+func (d *draft) add(weight int, event uint64, nodes []string, text string) *weighted {
 	first, _, _ := strings.Cut(text, " ")
 	if !strings.ContainsAny(first, "/=.0123456789") && !slices.Contains(d.names(), words(text)[0]) {
 		text = strings.ToUpper(text[:1]) + text[1:]
 	}
 	if i := slices.IndexFunc(d.told, func(w weighted) bool { return w.Text == text }); i >= 0 {
 		d.told[i].weight = max(d.told[i].weight, weight)
-		return
+		return &d.told[i]
 	}
 	if nodes == nil {
 		for _, name := range d.names() {
@@ -69,6 +74,7 @@ func (d *draft) say(weight int, event uint64, nodes []string, format string, arg
 		}
 	}
 	d.told = append(d.told, weighted{Sentence: scenarios.Sentence{At: d.time(event), Event: event, Nodes: nodes, Text: text}, weight: weight})
+	return &d.told[len(d.told)-1]
 }
 
 // names returns the names of all nodes. If nothing was recorded, they come from the report.

@@ -3,6 +3,7 @@ package story
 import (
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -25,23 +26,22 @@ type fault struct {
 // begin at some events.
 func faultsOf(report *scenarios.Report, without map[uint64]bool) (list []*fault) {
 	for _, m := range report.Timeline {
-		if m.Who != "fault" {
-			continue
-		}
-		if text, ends := strings.CutPrefix(m.Text, "end of "); ends {
-			i := slices.IndexFunc(list, func(f *fault) bool { return f.end == 0 && f.Text == text })
+		switch e := m.Fault; {
+		case e == nil:
+		case e.Began():
+			list = append(list, &fault{Moment: m, Action: e.Action})
+		case e.Undo:
+			i := slices.IndexFunc(list, func(f *fault) bool { return f.end == 0 && f.isSame(e) })
 			if i >= 0 {
 				list[i].end, list[i].ended = m.Event, m.At
 			}
-			continue
-		}
-		step, err := faults.ParseStep(m.Text)
-		if action, ok := step.(faults.Action); ok && err == nil { // others were skipped
-			list = append(list, &fault{Moment: m, Action: action})
 		}
 	}
 	return slices.DeleteFunc(list, func(f *fault) bool { return without[f.Event] })
 }
+
+// isSame reports whether an entry of the log is about an equal action on the same nodes.
+func (f *fault) isSame(e *faults.LogEntry) bool { return reflect.DeepEqual(f.Action, e.Action) }
 
 // lasts reports whether the fault was active at an event.
 func (f *fault) lasts(event uint64) bool { return f.overlaps(event, event) }
@@ -152,7 +152,7 @@ func (d *draft) effect(f *fault) string {
 		case name == "line":
 			return f.Word
 		case name == "command":
-			return strings.TrimPrefix(f.Text, "do ")
+			return f.Word + " " + target
 		case name == "1" && strings.HasSuffix(f.Name, " message"):
 			return d.message(uint64(f.Amounts[0].N))
 		case name == "1":
@@ -191,7 +191,7 @@ func (d *draft) effect(f *fault) string {
 // earlier counts the faults before one that did the same to the same nodes.
 func (d *draft) earlier(f *fault) (n int) {
 	for _, m := range d.report.Timeline {
-		if m.Who == f.Who && m.Text == f.Text && m.Event < f.Event {
+		if m.Fault != nil && m.Fault.Began() && f.isSame(m.Fault) && m.Event < f.Event {
 			n++
 		}
 	}

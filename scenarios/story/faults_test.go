@@ -17,7 +17,8 @@ func TestEffects(t *testing.T) {
 }
 
 func TestNodesAreNamedOnce(t *testing.T) {
-	report := &scenarios.Report{Timeline: []scenarios.Moment{{Who: "fault", Text: "pause n3 n3 n4"}}}
+	began := &faults.LogEntry{Action: faults.MustParse("at 1s: pause n3 n3 n4").Step.(faults.Action)}
+	report := &scenarios.Report{Timeline: []scenarios.Moment{{Fault: began}}}
 	if got := new(draft).effect(faultsOf(report, nil)[0]); got != "n3 and n4 are paused." {
 		t.Error(got)
 	}

@@ -28,22 +28,21 @@ func (t *telling) lastFault(from, to time.Duration, match func(f *fault) bool) *
 // of many operations. If that one came before all faults, and a server broke a rule with another one after a fault, the
 // later incident shows more.
 func (t *telling) incident(c *scenarios.Result) *scenarios.Result {
-	count, _, several := strings.Cut(c.Reason, ", the first of them")
-	if !several || c.Event != 0 || !losesWrite(c) || len(t.faults) == 0 || time.Duration(c.Operations[0].Return)+near > t.faults[0].At {
+	if c.Summary == "" || c.Event != 0 || !losesWrite(c) || len(t.faults) == 0 || time.Duration(c.Operations[0].Return)+near > t.faults[0].At {
 		return c
 	}
 	history := t.report.History().Ops
 	for _, b := range t.report.Breaches() {
-		write := assignment.FindStringSubmatch(b.Text)
-		if write == nil || t.lastFault(b.At-near, b.At, func(f *fault) bool { return f.touches(words(b.Text)...) }) == nil {
+		involved := append(ofType[string](b.Mentions()), b.Who)
+		if len(b.About.Operations) == 0 || t.lastFault(b.At-near, b.At, func(f *fault) bool { return f.touches(involved...) }) == nil {
 			continue
 		}
 		i := slices.IndexFunc(history, func(op checker.Operation) bool {
-			return op.Key == write[1] && op.Input.String() == write[2] && op.Outcome == checker.OutcomeOK
+			return op.CallEvent == b.About.Operations[0] && op.Outcome == checker.OutcomeOK
 		})
 		if i >= 0 && t.run.Has(history[i].CallEvent) {
 			later := *c
-			later.Reason, later.Operations = count, history[i:i+1]
+			later.Reason, later.Summary, later.Operations = c.Summary, "", history[i:i+1]
 			return &later
 		}
 	}
@@ -89,8 +88,12 @@ func (t *telling) verdict(c *scenarios.Result) string {
 		} else if !op.Input.IsNil() && !isList {
 			name += "=" + brief(op.Input)
 		}
-		if op.Key != "" {
-			text = strings.NewReplacer("them by "+op.String(), "them being "+name, op.String(), name).Replace(text)
+		switch {
+		case op.Key == "":
+		case i == 0 && c.Summary != "" && slices.Contains(ofType[checker.Operation](c.Mentions), op):
+			text = c.Summary + ", the first of them being " + name
+		default:
+			text = strings.ReplaceAll(text, op.String(), name)
 		}
 	}
 	return text

@@ -2,6 +2,7 @@ package story
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,15 +15,7 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-var (
-	digits     = regexp.MustCompile(`\b\d+\b`)
-	assignment = regexp.MustCompile(`(\S+)=(\d+)\b`)
-	entry      = regexp.MustCompile(`\bentry \d+\b`)
-	promise    = regexp.MustCompile(`^(?:acknowledges|promises|votes|accepts|has committed|has aborted)\b`)
-	era        = regexp.MustCompile(`\b(?:term|epoch|ballot|view) \d+\b`)
-)
-
-// invariant tells how the servers came to break a claim, from the nodes and numbers in the verdict.
+// invariant tells how the servers came to break a claim, from the nodes and values that the check mentions.
 func (t *telling) invariant(c *scenarios.Result) {
 	if judged := c.Event != 0 && t.run.Time(t.end) < t.report.At; judged && len(c.Nodes) == 1 && len(c.Moments) == 0 && t.crowd(t.end, c.Nodes[0]) {
 		return
@@ -41,7 +34,7 @@ func (t *telling) invariant(c *scenarios.Result) {
 			continue
 		}
 		t.because(97, m.Event, "%s %s%s.", m.Who, m.Text, t.unsynced(m, t.end))
-		if m.Who != x && c.Event != 0 && strings.HasPrefix(m.Text, "accepts ") { // a crash can make it forget that
+		if m.Who != x && c.Event != 0 && m.Pledge == scenarios.Promised { // a crash can make it forget that
 			t.crashed(m.Who, m.Event, t.end, 92)
 		}
 	}
@@ -49,12 +42,10 @@ func (t *telling) invariant(c *scenarios.Result) {
 	if c.Event == 0 && len(c.Moments) > 0 { // judged after the run, so later faults explain nothing
 		t.end = max(t.explained, slices.MaxFunc(c.Moments, func(a, b scenarios.Moment) int { return cmp.Compare(a.Event, b.Event) }).Event)
 	}
-	for _, part := range assignment.FindAllStringSubmatch(c.Reason, -1) { // the older value may have come back
-		for _, op := range t.report.History().Ops {
-			if op.Key == part[1] && op.Outcome == checker.OutcomeOK && !op.Input.IsNil() && written(op.Op, op.Input).String() == part[2] {
-				w := &t.named([]checker.Operation{op})[0]
-				t.say(73, op.ReturnEvent, nil, "%s %s.", w.Client, does(w))
-			}
+	for _, op := range t.report.History().Ops { // the older value may have come back
+		if op.Outcome == checker.OutcomeOK && mentionsWrite(c.Mentions, &op) {
+			w := &t.named([]checker.Operation{op})[0]
+			t.say(73, op.ReturnEvent, nil, "%s %s.", w.Client, does(w))
 		}
 	}
 	if c.Event == 0 && t.explained != 0 {
@@ -68,7 +59,7 @@ func (t *telling) invariant(c *scenarios.Result) {
 		t.faults = slices.DeleteFunc(t.faults, func(f *fault) bool { return f.At > until && f.Name != "do" || t.isBystander(f) })
 	}
 	switch crash := t.rebooted(x, begin, last); {
-	case strings.Contains(c.Reason, "second time"):
+	case c.Repeats:
 		t.repeated(t.end, x)
 	case crash != nil:
 		begin = min(begin, crash.Number)
@@ -94,11 +85,8 @@ func (t *telling) invariant(c *scenarios.Result) {
 	}
 }
 
-// aboutTime matches the sentences about rules that a wrong clock can break.
-var aboutTime = regexp.MustCompile(`clock|time|lease|expire|TTL|newer|older`)
-
 // isBystander reports whether a fault cannot explain the broken rule: it begins later and stops no node, it
-// changes a clock and the rule is not about time, or it affects the links of clients and the rule names none.
+// changes a clock and the rule mentions no time, or it affects the links of clients and the rule names none.
 func (t *telling) isBystander(f *fault) bool {
 	if f.Event > t.explained {
 		return !f.stopsNode() && f.Name != "do"
@@ -109,7 +97,7 @@ func (t *telling) isBystander(f *fault) bool {
 	}
 	rule := t.told[i]
 	isNamedClient := func(n record.Node) bool { return n.Client && slices.Contains(rule.Nodes, n.Name) }
-	return strings.HasPrefix(f.Name, "clock") && !aboutTime.MatchString(rule.Text) ||
+	return strings.HasPrefix(f.Name, "clock") && !rule.cause.timed ||
 		t.betweenClients(f) && !slices.ContainsFunc(t.run.Nodes(), isNamedClient)
 }
 
@@ -134,12 +122,11 @@ func (t *telling) rebooted(x string, from, to uint64) (crash *sim.Event) {
 // outdated tells that a server knew a newer term than that of a request of the node x, but did not refuse it. The
 // verdict names both terms, the newer one last.
 func (t *telling) outdated(c *scenarios.Result, x string, begin uint64) bool {
-	eras := era.FindAllString(c.Reason, -1)
-	if len(eras) < 2 {
+	eras := ofType[scenarios.Era](c.Mentions)
+	if len(eras) < 2 || eras[0].Number >= eras[len(eras)-1].Number {
 		return false
 	}
-	word, old, _ := strings.Cut(eras[0], " ")
-	newer, _ := strconv.Atoi(digits.FindString(eras[len(eras)-1]))
+	word, old, newer := eras[0].Name, fmt.Sprint(eras[0].Number), int(eras[len(eras)-1].Number)
 	answer := t.find(t.end, begin, func(e *sim.Event) bool {
 		if !arrives(e, x) || !e.Answer {
 			return false
@@ -147,7 +134,7 @@ func (t *telling) outdated(c *scenarios.Result, x string, begin uint64) bool {
 		request, _ := t.run.Event(e.Call)
 		return field(request.Body, word, old) && !names(e.Body, strconv.Itoa(newer)) && t.entry(e.Peer, word, e.Message) == newer
 	})
-	if before, _ := strconv.Atoi(old); answer == nil || before >= newer {
+	if answer == nil {
 		return false
 	}
 	request, _ := t.run.Event(answer.Call)
@@ -161,12 +148,12 @@ var carrier = regexp.MustCompile(`App|Accept|Propose|Entries|Snap|Copy|Sync|Batc
 // informed tells that the node x had received the entry that contradicts its own. The verdict names the index and
 // both terms, that of the other entry last.
 func (t *telling) informed(c *scenarios.Result, x string) bool {
-	eras, index := era.FindAllString(c.Reason, -1), digits.FindString(entry.FindString(c.Reason))
-	if len(eras) < 2 || index == "" {
+	eras, entries := ofType[scenarios.Era](c.Mentions), ofType[scenarios.Entry](c.Mentions)
+	if len(eras) < 2 || len(entries) == 0 {
 		return false
 	}
-	other := eras[len(eras)-1]
-	got := t.find(t.end, 1, func(e *sim.Event) bool { return arrives(e, x) && together(e.Body, index, digits.FindString(other)) })
+	index, other := fmt.Sprint(uint64(entries[0])), eras[len(eras)-1]
+	got := t.find(t.end, 1, func(e *sim.Event) bool { return arrives(e, x) && together(e.Body, index, fmt.Sprint(other.Number)) })
 	if got == nil || index == "0" || !carrier.MatchString(record.Name(got.Body)) {
 		return false
 	}
@@ -181,9 +168,12 @@ func (t *telling) informed(c *scenarios.Result, x string) bool {
 // eras tells who became the leader of the terms or the like that the verdict names. It returns these servers. If
 // the verdict names only one, its leader matters only if it was elected after an event.
 func (t *telling) eras(c *scenarios.Result, begin uint64) (leaders []string) {
-	named := slices.Compact(slices.Sorted(slices.Values(era.FindAllString(c.Reason, -1))))
+	named := map[scenarios.Era]bool{}
+	for _, era := range ofType[scenarios.Era](c.Mentions) {
+		named[era] = true
+	}
 	for _, m := range t.report.Timeline {
-		if m.Event >= t.end || m.Who == "fault" || !slices.ContainsFunc(era.FindAllString(m.Text, -1), func(e string) bool { return slices.Contains(named, e) }) {
+		if m.Event >= t.end || !slices.ContainsFunc(ofType[scenarios.Era](m.Mentions()), func(e scenarios.Era) bool { return named[e] }) {
 			continue
 		}
 		weight := 72
@@ -204,12 +194,22 @@ func (t *telling) eras(c *scenarios.Result, begin uint64) (leaders []string) {
 // unsynced returns an addition to the promise of a server that lost it in a crash: if nothing was synced since
 // it had received the message with the numbers of the promise.
 func (t *telling) unsynced(m scenarios.Moment, until uint64) string {
-	numbers := digits.FindAllString(m.Text, -1)
-	isOwn := strings.HasPrefix(m.Text, "has ") // nobody was told, so a sync soon after is early enough
+	if m.Pledge == 0 {
+		return ""
+	}
+	var numbers []string
+	for _, v := range m.Mentions() {
+		switch v := v.(type) {
+		case scenarios.Era:
+			numbers = append(numbers, fmt.Sprint(v.Number))
+		case scenarios.Entry, uint64, int64, int:
+			numbers = append(numbers, fmt.Sprintf("%d", v))
+		}
+	}
 	next := t.find(m.Event, until, func(e *sim.Event) bool {
-		return e.Kind == sim.KindCrash && e.Node == m.Who || isOwn && synced(e, m.Who) && e.Arg > m.Event
+		return e.Kind == sim.KindCrash && e.Node == m.Who || m.Pledge == scenarios.Decided && synced(e, m.Who) && e.Arg > m.Event
 	})
-	if next == nil || next.Kind != sim.KindCrash || !promise.MatchString(m.Text) {
+	if next == nil || next.Kind != sim.KindCrash {
 		return ""
 	}
 	saved := false
@@ -284,8 +284,8 @@ func (t *telling) seldom(x string, event uint64) {
 // votes tells that a node gave the same vote to two of the nodes that a verdict names, or to those that
 // speak for them.
 func (t *telling) votes(c *scenarios.Result) {
-	number := digits.FindAllString(c.Reason, -1)
-	if len(c.Nodes) < 2 || len(number) != 1 {
+	eras := ofType[scenarios.Era](c.Mentions)
+	if len(c.Nodes) < 2 || len(eras) != 1 || ofType[scenarios.Entry](c.Mentions) != nil {
 		return
 	}
 	given := map[string]*sim.Event{}
@@ -301,7 +301,7 @@ func (t *telling) votes(c *scenarios.Result) {
 			return false
 		}
 		key := e.Node + record.Describe(e.Body)
-		if !names(about.Body, number[0]) {
+		if !names(about.Body, fmt.Sprint(eras[0].Number)) {
 			return false
 		}
 		if first := given[key]; first != nil && first.Peer != e.Peer {

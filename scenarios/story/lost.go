@@ -2,7 +2,6 @@ package story
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -23,7 +22,7 @@ func (t *telling) lost(c *scenarios.Result) {
 		return
 	}
 	keeper := reply.Peer
-	t.say(90, reply.Number, nil, "%s %s, and %s confirms it%s.", w.Client, does(&w), keeper, t.early(&w, reply, x))
+	t.confirmation(90, reply.Number, w.Client+" "+does(&w), keeper, t.early(&w, reply, x))
 	if c.Event != 0 {
 		t.end = c.Event
 	}
@@ -100,7 +99,7 @@ func (t *telling) gone(c *scenarios.Result) {
 	if request == nil {
 		return
 	}
-	t.say(95, reply.Number, nil, "%s %s, and %s confirms it%s.", w.Client, does(&w), reply.Peer, t.early(&w, reply, ""))
+	t.confirmation(95, reply.Number, w.Client+" "+does(&w), reply.Peer, t.early(&w, reply, ""))
 	t.say(100, t.end, nil, "%s.", t.verdict(c))
 	const soon = 10 * time.Second
 	end := t.end
@@ -111,7 +110,7 @@ func (t *telling) gone(c *scenarios.Result) {
 		t.causes(reply.Number, reply.Peer)
 	}
 	for _, m := range t.report.Timeline { // who took over
-		if m.Who != "fault" && m.Event > reply.Number && m.Event < t.end {
+		if m.Fault == nil && m.Event > reply.Number && m.Event < t.end {
 			t.say(70, m.Event, nil, "%s %s.", m.Who, m.Text)
 		}
 	}
@@ -177,7 +176,7 @@ func (t *telling) forgotten(w *checker.Operation, got *sim.Event, x string) {
 
 // losses tells when a server first drops acknowledged writes for good. Until then, a write that is missing can come back.
 func (t *telling) losses() {
-	i := slices.IndexFunc(t.report.Timeline, func(m scenarios.Moment) bool { return strings.Contains(m.Text, "acknowledged write") })
+	i := slices.IndexFunc(t.report.Timeline, func(m scenarios.Moment) bool { return ofType[scenarios.LostWrites](m.Mentions()) != nil })
 	if i >= 0 && t.report.Lost != nil && *t.report.Lost > 0 {
 		m := t.report.Timeline[i]
 		t.say(55, m.Event, nil, "%s %s.", m.Who, m.Text)

@@ -152,6 +152,7 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 		t.say(weight, op.ReturnEvent, nil, "%s and gets a confirmation%s.", text, more)
 		return ""
 	}
+	isRemark := more != ""
 	if more == "" && t.shutsDown(reply.Peer, reply.Message) {
 		more = " before a SIGTERM"
 	} else if more == "" {
@@ -161,7 +162,11 @@ func (t *telling) confirms(weight int, op *checker.Operation, more string) (serv
 	if t.findCrash(reply.Peer, reply.Message, at) != nil {
 		at = reply.Message // the confirmation was in flight, and must not seem to follow the crash
 	}
-	t.say(weight, at, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)
+	if isRemark {
+		t.say(weight, at, nil, "%s, and %s confirms it%s.", text, reply.Peer, more)
+	} else {
+		t.confirmation(weight, at, text, reply.Peer, more)
+	}
 	return reply.Peer
 }
 
@@ -206,16 +211,16 @@ func (t *telling) stopped(from uint64) {
 		if !f.stopsNode() || f.Event < from || f.Event > t.end || told == most {
 			continue
 		}
-		var disks []string
+		var lost undone
 		t.find(f.Event, t.end, func(e *sim.Event) bool {
-			if e.Kind == sim.KindDisk && e.At == f.At && f.touches(e.Node) && strings.HasPrefix(e.Text, "crash: ") {
-				disks = append(disks, e.Text)
+			if e.At == f.At && f.touches(e.Node) {
+				lost.add(e)
 			}
 			return e.At > f.At
 		})
 		text := t.effect(f)
-		if lost := losses(strings.Join(disks, " ")); lost != "" {
-			text = strings.TrimSuffix(text, ".") + ", which undoes" + strings.TrimPrefix(lost, " and loses") + "."
+		if lost != (undone{}) {
+			text = fmt.Sprintf("%s, which undoes %v.", strings.TrimSuffix(text, "."), lost)
 		}
 		t.say(92-5*told, f.Event, nil, "%s", text)
 		told++

@@ -2,7 +2,6 @@ package story
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -92,8 +91,9 @@ func (o *outage) missedObjective(c *scenarios.Result) {
 			return
 		}
 	}
-	if objective, measured, found := strings.Cut(c.Reason, ": "); found && c.Check == "objectives" {
-		o.say(97, o.ops[len(o.ops)-1].ReturnEvent, nil, "The objective \"%s\" is missed: it %s.", objective, measured)
+	missed, measured := ofType[scenarios.Objective](c.Mentions), ofType[string](c.Mentions)
+	if len(missed) > 0 && len(measured) > 0 {
+		o.say(97, o.ops[len(o.ops)-1].ReturnEvent, nil, "The objective \"%s\" is missed: it %s.", missed[0], measured[0])
 	} else {
 		o.say(97, o.ops[len(o.ops)-1].ReturnEvent, nil, "%s.", o.verdict(c))
 	}
@@ -133,7 +133,7 @@ func (o *outage) delay() {
 	}
 	o.say(97, o.since, nil, "Operations take up to %s to succeed%s.", lengthText(o.slow.Max), o.rise())
 	for _, m := range slices.Backward(o.report.Timeline) {
-		if m.Who != "fault" && m.Event > o.since && m.Event < o.ops[0].ReturnEvent {
+		if m.Fault == nil && m.Event > o.since && m.Event < o.ops[0].ReturnEvent {
 			o.say(88, m.Event, []string{m.Who}, "%s %s.", m.Who, m.Text)
 			return
 		}
@@ -188,7 +188,7 @@ func (o *outage) recovery() {
 		}
 	}
 	during := slices.DeleteFunc(slices.Clone(o.report.Timeline), func(m scenarios.Moment) bool {
-		return m.Who == "fault" || m.At <= o.whole.From || m.Event > op.ReturnEvent
+		return m.Fault != nil || m.At <= o.whole.From || m.Event > op.ReturnEvent
 	})
 	own := func(m scenarios.Moment) bool { return m.Who == server }
 	for _, m := range slices.Backward(during) {

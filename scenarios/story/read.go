@@ -42,9 +42,7 @@ func (t *telling) findCrash(node string, from, to uint64) *sim.Event {
 func arrives(e *sim.Event, node string) bool { return e.Kind == sim.KindDeliver && e.Node == node }
 
 // synced reports whether an event ends a sync of file contents on a node.
-func synced(e *sim.Event, node string) bool {
-	return e.Kind == sim.KindDiskEnd && e.Node == node && strings.HasPrefix(e.Text, "sync ") && e.Text != "sync directory" && e.Body == nil
-}
+func synced(e *sim.Event, node string) bool { return e.Node == node && e.EndsSync() }
 
 // part reports whether an event is part of an operation.
 func (t *telling) part(e *sim.Event, op *checker.Operation) bool {

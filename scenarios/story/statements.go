@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/internal/base/statement"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -87,11 +88,12 @@ func (t *telling) executedUntil(end uint64) (all []*executed) {
 
 // statements tells a violation by the statements about one key. It reports whether the run has any.
 func (t *telling) statements(c *scenarios.Result) bool {
-	if t.report.System != "program" || c.Check == "program" {
+	keys := storedKeys(c)
+	if len(keys) == 0 {
 		return false
 	}
 	end := cmp.Or(c.Event, t.run.Events())
-	about := statementsAbout(t.executedUntil(end), c)
+	about := statementsAbout(t.executedUntil(end), keys)
 	if len(about) == 0 {
 		return false
 	}
@@ -131,18 +133,29 @@ func another(told []*executed, i int) string {
 	return ""
 }
 
-// statementsAbout returns the statements that name the key of a violation. For a query, that is the first value of its
-// row that a write has named.
-func statementsAbout(all []*executed, c *scenarios.Result) []*executed {
-	var keys []string
+// storedKeys returns the values by which statements can name the subject of a violation: the key of its operation, the
+// values in the row of a query, or those in the details of the user's own assertion, such as id=7.
+func storedKeys(c *scenarios.Result) (keys []string) {
 	if len(c.Operations) > 0 {
-		keys = []string{c.Operations[0].Key}
-	} else {
-		for _, field := range strings.Split(c.Reason, "=")[1:] {
+		return []string{c.Operations[0].Key}
+	}
+	for _, row := range ofType[statement.Row](c.Mentions) {
+		keys = append(keys, row.Values...)
+	}
+	if !assertion.IsAlways(c.Check) {
+		return keys
+	}
+	for _, details := range ofType[string](c.Mentions) {
+		for _, field := range strings.Split(details, "=")[1:] {
 			value, _, _ := strings.Cut(field, ",")
 			keys = append(keys, value)
 		}
 	}
+	return keys
+}
+
+// statementsAbout returns the statements that name the first of some keys that a write has named.
+func statementsAbout(all []*executed, keys []string) []*executed {
 	for _, key := range keys {
 		about := slices.DeleteFunc(slices.Clone(all), func(s *executed) bool { return !s.mentions(key) })
 		if slices.ContainsFunc(about, (*executed).writes) {

@@ -98,9 +98,9 @@ func (o *outage) stopOf(op *checker.Operation) (s stop) {
 			s = stop{next.Peer, strconv.Quote(next.Error), next.EndEvent}
 			if end, _ := o.run.Event(next.EndEvent); end.Kind == sim.KindCrash { // of the caller
 				s = stop{next.Node, crashes, next.EndEvent}
-			} else if strings.HasPrefix(next.Error, "unfinished") { // the call outlasts the trace
+			} else if next.Error == record.Unfinished { // the call outlasts the trace
 				s = o.silent(next.Node, next.Peer, next.StartEvent, cmp.Or(op.ReturnEvent, next.StartEvent))
-			} else if next.Error == "" || next.Error == "timeout" {
+			} else if next.Error == "" || next.Error == sim.ErrTimeout.Error() {
 				s = o.silent(next.Node, next.Peer, next.StartEvent, next.EndEvent)
 			}
 			if s.why == late && briefShare*(at-next.Start) < root.Took() { // its time was spent before this call
@@ -162,9 +162,9 @@ func (o *outage) waitOf(e *sim.Event, root *record.Span) string {
 	switch other := o.run.Context(e.Cause).Root; {
 	case e.Kind == sim.KindTimer:
 		return timer
-	case strings.HasPrefix(e.Text, "Sleep") && e.Node == root.Node:
+	case e.EndsSleep() && e.Node == root.Node:
 		return backoff
-	case strings.HasPrefix(e.Text, "Sleep"):
+	case e.EndsSleep():
 		return record.WaitTimer.String()
 	case other != 0 && other != root.Trace:
 		return behind

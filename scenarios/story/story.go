@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -19,11 +18,22 @@ const most = 6
 // Tell returns the story of a run that failed, harmed its clients or has a point, or nil. It repeats the run up to the trouble,
 // and records the part that the story needs. The report must be that of this run.
 func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, report *scenarios.Report) (*scenarios.Story, error) {
+	told, err := tell(ctx, s, o, report)
+	return told.Story, err
+}
+
+// explained is a story, which can be nil, with the cause that it names.
+type explained struct {
+	*scenarios.Story
+	cause cause
+}
+
+func tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, report *scenarios.Report) (explained, error) {
 	harm := troubleOf(report)
 	if report.Outcome() == sim.OK && harm == nil {
-		return pointOf(report), nil
+		return explained{Story: pointOf(report)}, nil
 	}
-	plain := &scenarios.Story{Rule: report.Reason}
+	plain := explained{Story: &scenarios.Story{Rule: report.Reason}}
 	if report.Hash == "" { // a process hung, and would hang again
 		return plain, nil
 	}
@@ -35,7 +45,7 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 	o.Observe = func(run *scenarios.Run) { tape.Watch(run.World) }
 	run, err := scenarios.NewRun(withoutTiers(s), o)
 	if err != nil {
-		return nil, err
+		return explained{}, err
 	}
 	defer run.Close()
 	run.Start()
@@ -46,15 +56,15 @@ func Tell(ctx context.Context, s *scenarios.Scenario, o scenarios.Options, repor
 	}
 	tape.Finish()
 	if ctx.Err() != nil {
-		return nil, ctx.Err()
+		return explained{}, ctx.Err()
 	}
 	if err := checkRepeat(run, report); err != nil {
-		return nil, err
+		return explained{}, err
 	}
 	run.Options.Until = until
 	stall := guiltyStall(ctx, tape, run, report)
 	told := of(tape, report, harm, nil, stall)
-	if without := irrelevant(ctx, tape, run, report, told); without != nil {
+	if without := irrelevant(ctx, tape, run, report, told.Story); without != nil {
 		told = of(tape, report, harm, without, stall)
 	}
 	return told, ctx.Err()
@@ -112,13 +122,13 @@ func checkRepeat(run *scenarios.Run, report *scenarios.Report) error {
 
 // Of returns the story of a recorded run that failed, harmed its clients or has a point, or nil.
 func Of(run *record.Run, report *scenarios.Report) *scenarios.Story {
-	return of(run, report, troubleOf(report), nil, nil)
+	return of(run, report, troubleOf(report), nil, nil).Story
 }
 
 // of tells a story without the faults that begin at some events. The stall is one that the failure needs, or nil.
-func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool, stall *sim.Stalled) *scenarios.Story {
+func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[uint64]bool, stall *sim.Stalled) explained {
 	if report.Outcome() == sim.OK && harm == nil {
-		return pointOf(report)
+		return explained{Story: pointOf(report)}
 	}
 	d := draft{run: run, report: report}
 	t := &telling{draft: d, faults: faultsOf(report, without), end: run.Events()}
@@ -127,8 +137,10 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 	}
 	c := broken(report)
 	if c == nil && report.Outcome() == sim.Crashed {
-		c = &scenarios.Result{Reason: report.Reason, Event: cmp.Or(report.Event, run.Events()), Nodes: crashed.FindStringSubmatch(report.Reason)}
-		c.Nodes = c.Nodes[min(1, len(c.Nodes)):]
+		c = &scenarios.Result{Reason: report.Reason, Event: cmp.Or(report.Event, run.Events())}
+		if report.Node != "" {
+			c.Nodes = []string{report.Node}
+		}
 	}
 	if c != nil {
 		c = t.incident(c)
@@ -188,16 +200,14 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 			}
 		}
 	}
-	return &scenarios.Story{Sentences: t.best(), Rule: report.Reason, Follows: t.follows}
+	story := &scenarios.Story{Sentences: t.best(), Rule: report.Reason, Follows: t.follows}
+	return explained{story, t.cause()}
 }
-
-// crashed finds the node in the outcome of a run whose program has panicked.
-var crashed = regexp.MustCompile(`\(process ([^ /)]+)`)
 
 // broken returns the check that explains the outcome of the run.
 func broken(report *scenarios.Report) *scenarios.Result {
 	for i := range report.Checks {
-		if c := &report.Checks[i]; c.Verdict == checker.Violated && (report.Reason == c.Check+": "+c.Reason || c.Event != 0 && c.Event == report.Event) {
+		if c := &report.Checks[i]; c.Verdict == checker.Violated && (c.Check == report.Blamed || c.Event != 0 && c.Event == report.Event) {
 			return c
 		}
 	}

@@ -15,12 +15,11 @@ func Timeline(run *record.Run, report *scenarios.Report) []scenarios.Sentence {
 	var list []scenarios.Sentence
 	for _, m := range report.Timeline {
 		text := m.Who + " " + m.Text + "."
-		if m.Who == "fault" {
-			ended, ends := strings.CutPrefix(m.Text, "end of ")
+		if m.Fault != nil {
 			i := slices.IndexFunc(begun, func(f *fault) bool { return f.Event == m.Event })
 			switch {
-			case ends:
-				text = "The fault ends: " + ended + "."
+			case m.Fault.Undo:
+				text = "The fault ends: " + m.Fault.Text + "."
 			case i >= 0:
 				text = d.effect(begun[i])
 			default:

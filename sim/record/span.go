@@ -81,3 +81,6 @@ func (s *Span) Title() string {
 	}
 	return s.Node + ": " + s.Name
 }
+
+// Unfinished is the [Span.Error] of a span that was still open when its trace ended.
+const Unfinished = "unfinished when the run ended"

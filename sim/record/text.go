@@ -58,11 +58,11 @@ func wording(e *sim.Event) string {
 	switch {
 	case e.Kind == sim.KindBoot && e.Arg > 1:
 		return "$node restarts"
-	case e.Kind == sim.KindCrash && e.Text == "killed":
+	case e.Kind == sim.KindCrash && e.Text == sim.EndKilled:
 		return "the program on $node is killed"
-	case e.Kind == sim.KindCrash && e.Text == "out of memory":
+	case e.Kind == sim.KindCrash && e.Text == sim.EndOutOfMemory:
 		return "the program on $node runs out of memory and is killed"
-	case e.Kind == sim.KindCrash && e.Text == "exited":
+	case e.Kind == sim.KindCrash && e.Text == sim.EndExited:
 		return "the program on $node exits"
 	case e.Kind == sim.KindWake && e.Call != 0:
 		return "call from $node to $peer times out after $took"

@@ -256,7 +256,7 @@ func (t *Tracer) crash(e *sim.Event) {
 func (t *Tracer) Finish() {
 	for _, s := range slices.Clone(t.order) {
 		if s != nil {
-			t.end(s, "unfinished when the run ended")
+			t.end(s, Unfinished)
 		}
 	}
 	if t.Faults != nil && t.Done != nil {

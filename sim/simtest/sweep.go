@@ -7,7 +7,6 @@ import (
 	"os/signal"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -51,6 +50,7 @@ type sweep struct {
 	next    uint64 // seed
 	done    uint64 // number of seeds
 	stopped string // why seeds were left out; empty if none were
+	late    bool   // the reason is the timeout of go test
 	failed  []*T
 	tested  evidence
 }
@@ -68,6 +68,7 @@ func (s *sweep) take() (seed uint64, ok bool) {
 	case *within > 0 && s.next > s.test.seeds.first && time.Since(s.began) >= *within:
 		return 0, false
 	case !s.deadline.IsZero() && time.Now().After(s.deadline):
+		s.late = true
 		s.stopped = fmt.Sprintf("stopped before seed %d, shortly before the timeout of go test; go on with -sim.seeds=%d-%d, or raise -timeout",
 			s.next, s.next, s.test.seeds.last)
 		return 0, false
@@ -164,9 +165,8 @@ func (s *sweep) report() {
 			t.Errorf("reproduce: %s -sim.seed=%d", s.test.command, failed.seed)
 		}
 	}
-	outOfTime := strings.HasPrefix(s.stopped, "stopped before")
 	switch text := s.summary(); {
-	case s.stopped != "" && (outOfTime || len(s.failed) > 0):
+	case s.stopped != "" && (s.late || len(s.failed) > 0):
 		t.Errorf("%s\n%s", text, s.stopped)
 	case s.stopped != "":
 		t.Skipf("%s\n%s", text, s.stopped)

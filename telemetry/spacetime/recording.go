@@ -54,7 +54,7 @@ func Around(r *scenarios.Report) Window {
 		return within(Window{at - before, at + before}, r.At)
 	}
 	for _, m := range r.Timeline {
-		if m.Who == "fault" {
+		if m.Fault != nil {
 			return within(Window{m.At - before, m.At + after}, r.At)
 		}
 	}

@@ -3,7 +3,6 @@ package tape
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -148,7 +147,7 @@ func (rec *recorder) Event(e *sim.Event) {
 			t.mark(Mark{e.Number, e.At, kind, "", e.Text})
 		}
 	case sim.KindFail:
-		if !strings.HasPrefix(e.Text, interrupted) {
+		if !rec.failed {
 			t.mark(Mark{e.Number, e.At, MarkViolation, e.Node, e.Text})
 		}
 	}
@@ -195,7 +194,7 @@ func (t *Tape) mark(m Mark) {
 // markOf returns the kind of mark for an act from outside: a fault, one of its actions, or its end. It
 // returns false for other acts, such as those of checks.
 func (t *Tape) markOf(e *sim.Event) (kind MarkKind, ok bool) {
-	if strings.HasPrefix(e.Text, "end of ") || e.Text == "the faults end" {
+	if faults.IsEnd(e) {
 		return MarkFaultEnd, true
 	}
 	if cause, _ := t.Event(e.Cause); cause.Kind == sim.KindAct {

@@ -42,7 +42,9 @@ type finding struct {
 func (f finding) String() string { return fmt.Sprintf("%s:%d: %s", f.file, f.line, f.what) }
 
 // rules returns all rules.
-func rules() []rule { return slices.Concat(importRules, simulatedRules, textRules, manualRules) }
+func rules() []rule {
+	return slices.Concat(importRules, simulatedRules, textRules, manualRules, []rule{sentenceRule})
+}
 
 // run checks one rule and returns the violations, sorted by file and line.
 func (ru rule) run(r *repo) []finding {

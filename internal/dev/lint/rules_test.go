@@ -23,6 +23,15 @@ package cmd
 -- cmd/orrery/a.go
 package main
 `},
+	{"sentences", `
+-- scenarios/a.go
+var a = strings.HasPrefix(m.Text, "skipped ") // BAD sentences
+var b = pattern.FindStringSubmatch(c.Reason) // BAD sentences
+var c = k.Help == "longest time" // BAD sentences
+var d = e.Skipped != "" && strings.HasPrefix(a.Name, "disk ")
+-- tui/a.go
+var a = strings.Fields(line.Text)
+`},
 	{"layers libraries dot-imports", `
 -- sim/a.go
 import "m/faults" // BAD layers

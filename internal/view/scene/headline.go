@@ -19,14 +19,7 @@ import (
 func (s *Scene) Headline(report *scenarios.Report) string {
 	var wrong, slow []string
 	if report != nil {
-		for _, harm := range report.Harm() {
-			switch kind, _, _ := strings.Cut(harm, ":"); kind {
-			case "Lost", "Stale reads":
-				wrong = append(wrong, harm)
-			case "Outage", "Slow":
-				slow = append(slow, harm)
-			}
-		}
+		wrong, _, slow = report.Harms()
 	}
 	total := s.Clients.Total
 	tellsErrors := total.Errors > 0 && (len(wrong) == 0 || total.Health() == Failing)

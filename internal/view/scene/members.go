@@ -80,7 +80,7 @@ func wordAfter(e *sim.Event, n *sim.Node) Word {
 		return NotStarted
 	case e.Text == "":
 		return Crashed
-	case e.Text == "exited":
+	case e.Text == sim.EndExited:
 		return Stopped
 	case e.Text == string(OutOfMemory):
 		return OutOfMemory

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/scenarios"
@@ -125,7 +124,7 @@ func (t *Trace) add(s *record.Span, children map[uint64][]*record.Span, depth in
 		Event: event, Depth: depth, Kind: s.Kind.String(), Node: s.Node, Peer: s.Peer, Name: s.Name, Title: s.Title(),
 		Start: s.Start, Took: s.Took(), Error: s.Error,
 	}
-	if strings.HasPrefix(row.Error, Unfinished) {
+	if row.Error == record.Unfinished {
 		row.Error = Unfinished
 	}
 	t.Spans = append(t.Spans, row)
@@ -194,7 +193,7 @@ func logsOf(rec *record.Run, spans []*record.Span) []Log {
 			}
 			logs = append(logs, line)
 		}
-		if s.Kind == record.SpanCall && s.Error != "" && !strings.HasPrefix(s.Error, Unfinished) {
+		if s.Kind == record.SpanCall && s.Error != "" && s.Error != record.Unfinished {
 			logs = append(logs, Log{s.End, s.EndEvent, s.Node, "call of " + s.Name + " at " + s.Peer + " fails: " + s.Error, true})
 		}
 	}

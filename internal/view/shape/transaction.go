@@ -317,10 +317,9 @@ func (t *Transaction) sort() {
 // violation adds the event at which a check failed, if that is on a node of the transaction and not before it.
 func (t *Transaction) violation(run *record.Run, report *scenarios.Report) {
 	e, _ := run.Event(report.Event)
-	check, _, named := strings.Cut(report.Reason, ": ")
 	involved := slices.ContainsFunc(t.steps, func(p step) bool { return p.from == e.Node || p.to == e.Node })
-	if report.Outcome() == sim.Violated && named && involved && e.Number >= t.steps[0].event {
-		text := "violates " + check
+	if report.Outcome() == sim.Violated && report.Blamed != "" && involved && e.Number >= t.steps[0].event {
+		text := "violates " + report.Blamed
 		t.steps = append(t.steps, step{kind: resultStep, event: e.Number, at: e.At, from: e.Node, to: e.Node, text: text, bad: true})
 	}
 }

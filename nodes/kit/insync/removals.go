@@ -23,7 +23,7 @@ func (c *Config[E]) Judge(lost []checker.Operation, all int, data func(op checke
 		}
 	}
 	if len(lost) > 0 {
-		return scenarios.Violated("%d of %d acknowledged writes are lost, the first of them by %v", len(lost), all, lost[0])
+		return scenarios.ViolatedBy(lost[0], "%d of %d acknowledged writes are lost", len(lost), all)
 	}
 	return scenarios.Result{Verdict: checker.OK}.Counted(all, "acknowledged write")
 }

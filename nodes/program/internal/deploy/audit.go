@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/statement"
 	"github.com/orrery-sim/orrery/nodes/program/internal/installed"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -20,12 +21,13 @@ const FinalClient = "finally"
 // audit is what a run knows of one promise.
 type audit struct {
 	*Promise
-	asked    bool   // the query has succeeded once
-	versions string // of the rows in its tables, when it was last asked
-	broken   string // why it did not hold then, or ""
-	event    uint64 // of that answer
-	failure  error  // of its last try, or the first that came after a success
-	final    bool   // it was asked after the clients had ended
+	asked    bool          // the query has succeeded once
+	versions string        // of the rows in its tables, when it was last asked
+	broken   string        // why it did not hold then, or ""
+	row      statement.Row // the first of its last result
+	event    uint64        // of that answer
+	failure  error         // of its last try, or the first that came after a success
+	final    bool          // it was asked after the clients had ended
 }
 
 // audit begins to ask a promise after each transaction, through a session on the node of its server.
@@ -84,7 +86,8 @@ func (r *Running) askAll(p *sim.Proc, session *installed.Session, server string)
 			continue
 		}
 		if complete = a.ask(p, session) && complete; a.broken != "" && !a.Finally {
-			p.Fail(a.Check, "%s", a.broken)
+			format, args := a.reason()
+			p.Fail(a.Check, format, args...)
 		}
 	}
 	return complete
@@ -111,6 +114,7 @@ func (a *audit) ask(p *sim.Proc, session *installed.Session) bool {
 		p.Chance(a.Check)
 	}
 	a.asked, a.versions, a.broken, a.event = true, versions, a.judge(rows), p.World().Events()
+	a.row = firstRow(rows)
 	return true
 }
 
@@ -133,19 +137,25 @@ func (a *audit) query(session *installed.Session) (rows installed.Table, version
 
 // judge returns why some rows break the promise, or "".
 func (a *audit) judge(t installed.Table) string {
-	const longest = 60 // characters of a value
 	if len(t.Rows) == a.Rows {
 		return ""
 	}
-	text := fmt.Sprintf("the query returns %s, expected %d", record.Count(len(t.Rows), "row"), a.Rows)
+	return fmt.Sprintf("the query returns %s, expected %d", record.Count(len(t.Rows), "row"), a.Rows)
+}
+
+func firstRow(t installed.Table) statement.Row {
 	if len(t.Rows) == 0 {
-		return text
+		return statement.Row{}
 	}
-	var values []string
-	for i, column := range t.Columns {
-		values = append(values, fmt.Sprintf("%s=%.*s", column, longest, t.Rows[0][i]))
+	return statement.Row{Columns: t.Columns, Values: t.Rows[0]}
+}
+
+// reason says why the promise is broken. The row is an argument, because the story follows its values.
+func (a *audit) reason() (format string, args []any) {
+	if len(a.row.Values) == 0 {
+		return "%s", []any{a.broken}
 	}
-	return text + ": " + strings.Join(values, ", ")
+	return "%s: %v", []any{a.broken, a.row}
 }
 
 // conclude asks the promises of the field finally after all other clients have ended, until they hold or its patience ends.
@@ -179,7 +189,10 @@ func (r *Running) verdict(p *Promise) scenarios.Result {
 	case !a.asked || p.Finally && !a.final:
 		return scenarios.Result{Verdict: checker.Unknown, Reason: p.Server + " was down or locked when the query was due"}
 	case a.broken != "":
-		return scenarios.Result{Verdict: checker.Violated, Reason: a.broken, Event: a.event, Nodes: []string{p.Server}}
+		format, args := a.reason()
+		res := scenarios.Violated(format, args...)
+		res.Event, res.Nodes = a.event, []string{p.Server}
+		return res
 	}
 	return scenarios.Result{Verdict: checker.OK}
 }

@@ -1,9 +1,9 @@
 package installed
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/sim"
@@ -126,7 +126,7 @@ func (s *Server) rehearse(content image, f func(p *sim.Proc, in *Instance) error
 		in.Node.Terminate(patience)
 	})
 	if out := w.RunUntil(func() bool { return !in.Node.Up() }, patience); !out.OK() {
-		return nil, nil, fmt.Errorf("cannot prepare %s: %s", s, strings.TrimPrefix(out.Reason, Check+": "))
+		return nil, nil, fmt.Errorf("cannot prepare %s: %s", s, cmp.Or(out.Detail, out.Reason))
 	}
 	if err != nil {
 		return nil, nil, err

@@ -1,0 +1,19 @@
+package statement
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Row is a row that a query has returned. It has a value for each column.
+type Row struct{ Columns, Values []string }
+
+// String renders "id=7, stock=-1", with the beginnings of long values.
+func (r Row) String() string {
+	const longest = 60 // characters of a value
+	var cells []string
+	for i, column := range r.Columns {
+		cells = append(cells, fmt.Sprintf("%s=%.*s", column, longest, r.Values[i]))
+	}
+	return strings.Join(cells, ", ")
+}
