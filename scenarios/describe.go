@@ -41,7 +41,7 @@ func (r *reader) describe(n *yaml.Node, s *Scenario) (names []string) {
 			given[key.Value] = n.Content[i+1]
 		}
 	}
-	s.addDefaultDate(n, given)
+	s.addDefaultFields(n, given)
 	var d Description
 	if base.DescribeFile != nil {
 		d = base.DescribeFile(r.file, given)

@@ -71,7 +71,9 @@ func (o *Options) settings(s *Scenario) Values {
 			knobs[name] = value
 		}
 	}
-	o.countFromOne(s, knobs)
+	if adjust := s.System.Defaults.Options; adjust != nil {
+		return knobs.or(adjust(s, *o))
+	}
 	return knobs
 }
 
@@ -214,7 +216,9 @@ func place(s *Scenario, o Options, values Values) (*Run, []problem) {
 	s.System.Place(r.Cluster)
 	r.Workload = workload.Start(w, s.Workload, r.kind(), s.Run+s.Settle, r.connect)
 	r.Cluster.load = r.Workload.Surge
-	r.startStalls()
+	if placed := s.System.Defaults.Placed; placed != nil {
+		placed(r)
+	}
 	return r, r.label()
 }
 

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"maps"
 
-	"github.com/orrery-sim/orrery/internal/base/firstnode"
-	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -19,11 +17,8 @@ func (r *Run) Saved() *Scenario {
 	s.Knobs = o.settings(r.Scenario)
 	own := mutantKnobs(s.System, s.Mutant)
 	maps.DeleteFunc(s.Knobs, func(name, value string) bool { return own[name] == value })
-	if s.System.hasStalls() { // also if it is the default: see defaultStalls
-		s.Knobs[stalls.Knob] = r.Cluster.Values[stalls.Knob]
-	}
-	if s.System.hasFirstNode() {
-		s.Knobs[firstnode.Knob] = r.Cluster.Values[firstnode.Knob]
+	for _, name := range s.System.Defaults.Saved {
+		s.Knobs[name] = r.Cluster.Values[name]
 	}
 	s.fixed, s.drawn, s.moved = nil, nil, 0
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm

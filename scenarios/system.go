@@ -88,6 +88,9 @@ type System struct {
 	// Only players call it, at any moment, also before the servers have started. It can be nil.
 	Picture func(c *Cluster, follows Subject) []picture.Shape
 
+	// Defaults are rules of the system for what files and options leave open.
+	Defaults Defaults
+
 	// Replaces has systems of earlier releases that this one has replaced. A catalog finds them by name, so that
 	// their scenario files still run, but does not list them.
 	Replaces Catalog

@@ -45,8 +45,7 @@ func parseText(file string, text []byte, find func(name string) (*System, []stri
 	if len(documents) > 1 {
 		r.fail(documents[1], "a second document, expected one scenario per file")
 	}
-	s.defaultStalls()
-	s.defaultFirstNode()
+	s.addDefaultKnobs()
 	r.check(s)
 	s.Places = r.places
 	if v := r.places["lesson"]; v != nil && len(r.errs) == 0 { // only a valid scenario knows its numbers

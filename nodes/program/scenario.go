@@ -7,7 +7,6 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/internal/base/firstnode"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
@@ -121,10 +120,7 @@ func (r *parser) readMaelstrom(n *yaml.Node, s *scenarios.System) {
 		return
 	}
 	r.maelstrom.Extend(s)
-	s.Knobs = append(s.Knobs, scenarios.Knob{
-		Name: firstnode.Knob, Default: firstnode.Zero, Choices: []string{firstnode.Zero, firstnode.One}, Help: firstnode.Help, Hidden: true,
-	})
-	s.Names = func(nodes int, v scenarios.Values) []string { return firstnode.Names(nodes, v[firstnode.Knob]) }
+	numberServers(s)
 }
 
 func (r *parser) text(n *yaml.Node, field, expected string) string {

@@ -12,7 +12,6 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
-	"github.com/orrery-sim/orrery/internal/search/stalls"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
 	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
@@ -37,11 +36,12 @@ var System = func() *scenarios.System {
 // base is the part that all programs have in common.
 func base() *scenarios.System {
 	return &scenarios.System{
-		Name:    "program",
-		Doc:     scenarios.DocText(files),
-		Nodes:   1,
-		Picture: shapes,
-		Knobs:   []scenarios.Knob{{Name: stalls.Knob, Default: stalls.Default, Help: stalls.Help, Min: stalls.Off, Max: "10s"}},
+		Name:     "program",
+		Doc:      scenarios.DocText(files),
+		Nodes:    1,
+		Picture:  shapes,
+		Defaults: defaults(),
+		Knobs:    []scenarios.Knob{randomStalls},
 		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault",
 			Liveness: true, Chance: "start of a program", Count: countStarts}},
 	}

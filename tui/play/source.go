@@ -26,7 +26,7 @@ func sourceOf(system *scenarios.System, dir string) (source, error) {
 	from := source{Dir: dir, Package: pack}
 	if locate.BuiltIn(system.Name, system.Place) {
 		from.Import, from.Catalog = `"github.com/orrery-sim/orrery/nodes"`, "nodes.All"
-		if system.Name == "program" {
+		if system.Code != "" { // it runs code from the user's machine
 			from.Catalog = "nodes.Local"
 		}
 		return from, nil

@@ -15,10 +15,8 @@ import (
 
 // The knob of programs for random stalls.
 const (
-	Knob    = "stalls"
-	Help    = "longest time for which a goroutine stalls at a lock, a channel or an atomic variable; 0s is never"
-	Default = "20ms"
-	Off     = "0s"
+	Knob = "stalls"
+	Off  = "0s"
 )
 
 const action = "stall line"

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/orrery-sim/orrery/internal/base/firstnode"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -202,7 +201,7 @@ func (n *Node) Print(p *sim.Proc, line string) {
 			delete(n.network.open, id)
 			p.Reply(asked, packet{line}, nil)
 		}
-	case m.Dest == firstnode.Zero:
+	case m.Dest == "n0":
 		const hint = "in this run they begin at n1. To begin at n0 as in Maelstrom, name n0 in the file or set the knob first-node to n0"
 		p.Fail(Protocol, "%s sent a message to n0, which is not one of the servers: %s", n.name, hint)
 	default:
