@@ -178,6 +178,10 @@ func (w *World) Observe(o Observer) (remove func()) {
 	}
 }
 
+// MaskEvents sets a function that can replace the Text and the Body of each event before the observers get it, to hide
+// secrets. It must not change the body itself. The run, its hash and the functions of [World.OnMoment] are not affected.
+func (w *World) MaskEvents(mask func(e *Event)) { w.mask = mask }
+
 // A fact describes an event cheaply, with pointers instead of names. It becomes an Event
 // only if there are observers.
 type fact struct {
@@ -248,6 +252,9 @@ func (w *World) notifyObservers(f *fact) {
 		}
 	}
 	w.inObserver = true // so that a panic in an observer is not blamed on the process
+	if w.mask != nil {
+		w.mask(e)
+	}
 	for _, o := range w.observers {
 		(*o).Event(e)
 	}

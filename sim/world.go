@@ -142,6 +142,7 @@ type World struct {
 	observers    []*Observer
 	inObserver   bool           // an observer runs now
 	observed     Event          // the event that observers see, reused to avoid allocations
+	mask         func(*Event)   // see MaskEvents
 	unsimulated  []string       // see World.Unsimulated
 	chances      map[string]int // by check
 	stalled      []Stalled
