@@ -133,7 +133,7 @@ func (p program) examples(list ...example) string {
 	for _, e := range list {
 		for _, word := range strings.Fields(e.line) {
 			system, name, isScenario := strings.Cut(word, "/")
-			if !isScenario || name == "" { // k8s/ is a folder
+			if !isScenario || name == "" || strings.Contains(system, ".") { // k8s/ is a folder, example.com/db an import path
 				continue
 			}
 			// Every command formats its examples, so do not read the scenario.

@@ -31,7 +31,7 @@ PATH can also be an import path with a version.
 
 With --client, draft a program that carries out operations with the client library of a server.
 
-With a Compose file, draft a scenario file that runs its Go services on PostgreSQL and Redis.
+With a Compose file or its folder, draft a scenario file that runs its Go services on PostgreSQL and Redis.
 
 With a name, create a folder with a small system in Go: its code, scenarios, checks, mutants and tests.
 In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks and plays it.`,
@@ -59,6 +59,11 @@ In your own Go module, it also gets NAME/cmd: a command line that runs, shrinks 
 			name := args[0]
 			if textfile.IsYAML(name) {
 				return p.draft(c, name)
+			}
+			if text, err := p.draftProject(name); err != nil {
+				return err
+			} else if text != nil {
+				return p.writeDraft(c, text)
 			}
 			if !isPackageName(name) {
 				return fmt.Errorf("%q cannot be the name of a system: expected lower case letters and digits, and none of %s",
@@ -120,6 +125,21 @@ func (p program) draft(c *cobra.Command, source string, client ...string) error 
 	if err != nil {
 		return err
 	}
+	return p.writeDraft(c, text)
+}
+
+// draftProject returns the draft for a folder with a Compose project, or nil.
+func (p program) draftProject(folder string) ([]byte, error) {
+	for _, system := range p.systems {
+		if system.ImportCompose != nil {
+			return system.ImportCompose(folder)
+		}
+	}
+	return nil, nil
+}
+
+// writeDraft creates the file that has the name of the drafted scenario.
+func (p program) writeDraft(c *cobra.Command, text []byte) error {
 	first, _, _ := strings.Cut(string(text), "\n")
 	name := strings.TrimPrefix(first, "scenario: ") + ".yaml"
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)

@@ -37,10 +37,21 @@ type System struct {
 	// Import drafts a scenario file from files of other tools, such as Kubernetes manifests. A path can be a
 	// folder. The result is nil if it knows none of them. It can be nil.
 	Import func(paths ...string) ([]byte, error)
+	// ImportCompose is like Import, but drafts a scenario that runs the code of a Compose project. The path is its file or
+	// its folder, which Import could take for a program. It can be nil.
+	ImportCompose func(path string) ([]byte, error)
 
 	// Code is a digest of code under test that is not part of this executable, such as a compiled program, or "".
 	// Results with different digests are never counted together.
 	Code string
+
+	// Inputs are the absolute paths of the files and folders from which the system was described and built, and of those
+	// whose absence matters. No output of a command replaces one, and go test runs again after one has changed.
+	Inputs []string
+
+	// Mask hides the secrets of the system in a text, such as passwords from the environment of a service. Reports, stories and
+	// pages pass through it, and no check does. For events, see [sim.World.MaskEvents]. It can be nil.
+	Mask func(text string) string
 
 	// Notes stand in each report, such as the version of a real server.
 	Notes []string

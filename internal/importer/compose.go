@@ -5,7 +5,6 @@ import (
 	"maps"
 	"math"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,64 +22,61 @@ type composeFile struct {
 	named bool // by the user, and not found in a folder
 }
 
-func isCompose(n *yaml.Node) bool {
-	has := func(key string) bool { return yamlfile.Field(n, key) != nil }
-	return (has("services") || has("include") && !has("stages")) && !has("users") && !has("scenario") || compose.IsOld(n)
-}
-
 func (d *draft) addCompose(path string, n *yaml.Node) {
-	if compose.IsOld(n) {
-		n = yamlfile.With(&yaml.Node{Kind: yaml.MappingNode, Line: n.Line}, "services", n)
-	}
-	d.composeFiles = append(d.composeFiles, composeFile{compose.Document{Path: path, Root: n}, slices.Contains(d.named, path)})
+	d.composeFiles = append(d.composeFiles, composeFile{compose.NewDocument(path, n), slices.Contains(d.named, path)})
 }
-
-var (
-	usualCompose    = regexp.MustCompile(`^(docker-)?compose\.ya?ml$`)
-	overrideCompose = regexp.MustCompile(`^(docker-)?compose\.override\.ya?ml$`)
-)
 
 // readCompose reads the Compose files. Those that the user has named are merged in their order, as with docker compose -f.
 // Of a folder, it reads those that docker compose takes without -f.
 func (d *draft) readCompose() error {
-	var named []compose.Document
+	named := d.composeReader()
 	byFolder := map[string][]compose.Document{}
 	for _, f := range d.composeFiles {
 		if folder := filepath.Dir(f.Path); f.named {
-			named = append(named, f.Document)
+			named.AddDocuments(f.Document)
 		} else {
 			byFolder[folder] = append(byFolder[folder], f.Document)
 		}
 	}
-	if len(named) > 0 {
+	if len(named.Documents()) > 0 {
 		if err := d.project(named); err != nil {
 			return err
 		}
 	}
+	for _, path := range d.named { // COMPOSE_FILE can name files that are all elsewhere
+		if folder := filepath.Clean(path); byFolder[folder] == nil && d.composeReader().ListsFiles(folder) {
+			byFolder[folder] = []compose.Document{}
+		}
+	}
 	for _, folder := range slices.Sorted(maps.Keys(byFolder)) {
-		if err := d.project(d.usualFiles(byFolder[folder])); err != nil {
+		if len(byFolder[folder]) > 0 && slices.Contains(d.composeInputs, d.disk.identify(byFolder[folder][0].Path)) {
+			continue // it is a part of an earlier project
+		}
+		if err := d.composeFolder(folder, byFolder[folder]); err != nil {
 			d.leaveError(err)
 		}
 	}
 	return nil
 }
 
-// usualFiles returns the main file of a folder and its override, and reports the others.
-func (d *draft) usualFiles(all []compose.Document) []compose.Document {
-	index := func(name *regexp.Regexp) int {
-		return slices.IndexFunc(all, func(f compose.Document) bool { return name.MatchString(filepath.Base(f.Path)) })
-	}
-	main, override := index(usualCompose), index(overrideCompose)
-	usual := []compose.Document{all[max(main, 0)]}
-	if main >= 0 && override >= 0 {
-		usual = append(usual, all[override])
+func (d *draft) composeReader() *compose.Reader {
+	_, onMachine := d.disk.(machine)
+	return compose.NewReader(d.disk, onMachine)
+}
+
+// composeFolder reads the project of a folder, and reports its other Compose files.
+func (d *draft) composeFolder(folder string, all []compose.Document) error {
+	r := d.composeReader()
+	if err := r.Add(folder); err != nil {
+		return err
 	}
 	for _, f := range all {
-		if !slices.Contains(usual, f) {
-			d.leaveAt(compose.Place{Path: f.Path, Line: 1}, "another Compose file; to merge it, name it after %s", filepath.Base(usual[0].Path))
+		if !slices.ContainsFunc(r.Documents(), func(used compose.Document) bool { return used.Path == f.Path }) {
+			first := filepath.Base(r.Documents()[0].Path)
+			d.leaveAt(compose.Place{Path: f.Path, Line: 1}, "another Compose file; to merge it, name it after %s", first)
 		}
 	}
-	return usual
+	return d.project(r)
 }
 
 // usedFields are the fields of a service that the model uses, and those that cannot change who calls whom and how calls fail.
@@ -89,14 +85,20 @@ var usedFields = strings.Fields(`name image environment env_file command entrypo
 	build pull_policy platform working_dir user tty stdin_open init logging expose develop secrets read_only tmpfs
 	cap_add cap_drop security_opt privileged`)
 
-func (d *draft) project(files []compose.Document) error {
+func (d *draft) project(r *compose.Reader) error {
 	_, onMachine := d.disk.(machine)
-	outline, err := compose.ReadOutline(d.disk, onMachine, files)
+	outline, err := r.Outline()
 	if err != nil {
 		return err
 	}
 	d.composed = true
-	for _, f := range files {
+	for _, path := range outline.Inputs.Settings() {
+		d.composeInputs = append(d.composeInputs, d.disk.identify(path))
+	}
+	for _, note := range outline.Notes {
+		d.left = append(d.left, printable(note))
+	}
+	for _, f := range r.Documents() {
 		d.sources = append(d.sources, printable(filepath.Base(f.Path)))
 		if key := yamlfile.Key(f.Root, "include"); key != nil && !onMachine {
 			d.leaveAt(compose.Place{Path: f.Path, Line: key.Line}, "include, which works only on the command line")

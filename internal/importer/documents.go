@@ -11,6 +11,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
 
 // documents reads the YAML or JSON documents of a file.
@@ -67,7 +68,7 @@ func (d *draft) document(path string, n *yaml.Node) error {
 			return err
 		}
 		return d.object(&o, n)
-	case isCompose(n):
+	case compose.Is(n):
 		d.addCompose(path, n)
 	case keys["static_resources"] || keys["staticResources"] || keys["listeners"] || keys["clusters"] || keys["resources"]:
 		return d.envoy(n)

@@ -115,6 +115,7 @@ type draft struct {
 
 	skippedPods    []map[string]string // the labels of workloads that were left out
 	composeFiles   []composeFile
+	composeInputs  []string // the files of the projects that were read
 	kustomizations []string
 	aliases        map[string]string // further names of units
 

@@ -68,9 +68,15 @@ func (d *draft) environmentOf(u *unit, c *container) {
 		u.variable(name, value)
 	}
 	// Kubernetes replaces $(NAME) by the variables that come before it.
+	inserted := 0
 	expand := func(text string) string {
 		return variableReference.ReplaceAllStringFunc(text, func(found string) string {
-			return values[strings.Trim(found, "$()")]
+			value := values[strings.Trim(found, "$()")]
+			inserted += len(value)
+			if inserted > mostInserted {
+				return ""
+			}
+			return value
 		})
 	}
 	for _, from := range c.EnvFrom {
@@ -91,6 +97,13 @@ func (d *draft) environmentOf(u *unit, c *container) {
 		set(v.Name, expand(v.Value))
 	}
 	u.arguments([]string{expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
+	if inserted > mostInserted {
+		const text = "variables of %s, which add more than the limit of %d KiB to each other"
+		d.left = append(d.left, printable(fmt.Sprintf(text, u.name, mostInserted>>10)))
+	}
 }
+
+// mostInserted is the number of bytes that $(NAME) may add in one container. Linux allows no longer variable.
+const mostInserted = 128 << 10
 
 var variableReference = regexp.MustCompile(`\$\([\w.-]+\)`)

@@ -28,6 +28,7 @@ var files embed.FS
 var System = func() *scenarios.System {
 	s := base()
 	s.Fields, s.DescribeFile, s.Import = fieldNames, describe, draft.Scenario
+	s.ImportCompose = draft.Compose
 	s.Describe = func(fields map[string]*yaml.Node) scenarios.Description { return describe("", fields) }
 	s.Place = func(*scenarios.Cluster) { panic("program: the scenario names no program") }
 	return s

@@ -12,7 +12,8 @@ import (
 // Project is the services that docker compose up would start, sorted by name.
 type Project struct {
 	Services []*Service
-	Unset    []string // variables without a value, which count as empty
+	Root     string // its repository, or else its Go module; mounts must be inside
+	Facts
 }
 
 // Service is a service together with its image.

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 const mainFile = "package main\n"
@@ -169,11 +171,12 @@ func FuzzDockerfile(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		s, err := readDockerfile(text, context, "", nil)
+		d := &dockerfile{context: context, inputs: &inputs.List{}}
+		s, err := d.read(text, "")
 		if err != nil {
 			return
 		}
-		_, _ = withoutShell(slices.Concat(s.entrypoint, s.command), s.env) // it must not panic
+		_, _ = withoutShell(slices.Concat(s.entrypoint, s.command), s.env, new(allowance)) // it must not panic
 		for _, m := range s.copies {
 			if !strings.HasPrefix(m.from, context) {
 				t.Errorf("it copies %s, which is outside of the context", m.from)

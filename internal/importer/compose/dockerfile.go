@@ -16,8 +16,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/template"
+	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/mattn/go-shellwords"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // stage describes a stage of a Dockerfile, as far as its text shows.
@@ -42,6 +44,9 @@ type dockerfile struct {
 	given   map[string]string // arguments of the build
 	args    map[string]string // those that it has declared so far
 	stages  []*stage
+
+	inputs   *inputs.List
+	inserted allowance
 }
 
 var (
@@ -50,12 +55,15 @@ var (
 	instruction  = regexp.MustCompile(`(?m)^[ \t]*([A-Za-z]+)[ \t]+(.*)$`)
 )
 
-// readDockerfile returns the stage with a name, or else the last one.
-func readDockerfile(text, context, target string, args map[string]string) (*stage, error) {
-	d := &dockerfile{context: context, given: args, args: map[string]string{}}
+// read returns the stage with a name, or else the last one.
+func (d *dockerfile) read(text, target string) (*stage, error) {
+	d.args = map[string]string{}
 	text = continuation.ReplaceAllString(commentLine.ReplaceAllString(text, ""), "")
 	for _, m := range instruction.FindAllStringSubmatch(text, -1) {
 		d.follow(strings.ToUpper(m[1]), strings.TrimSpace(m[2]))
+		if d.inserted.isExceeded() {
+			return nil, fmt.Errorf("its Dockerfile: %w", errTooLong)
+		}
 	}
 	if len(d.stages) == 0 {
 		return nil, errors.New("its Dockerfile has no FROM")
@@ -86,7 +94,11 @@ func (d *dockerfile) follow(name, rest string) {
 	}
 	variables := maps.Clone(d.args)
 	maps.Copy(variables, s.env)
-	words := splitWords(expand(rest, variables))
+	line, err := expand(rest, variables, &d.inserted)
+	if err != nil {
+		return // the caller reports the limit
+	}
+	words := splitWords(line)
 	if len(words) == 0 && name != "CMD" && name != "ENTRYPOINT" && name != "RUN" {
 		return
 	}
@@ -111,7 +123,7 @@ func (d *dockerfile) follow(name, rest string) {
 	case "COPY", "ADD":
 		d.copy(s, words)
 	case "RUN":
-		d.run(s, expand(rest, variables))
+		d.run(s, line)
 	case "CMD":
 		s.command = commandOf(rest)
 	case "ENTRYPOINT":
@@ -159,6 +171,20 @@ func (s *stage) origins(name string) (found []mount) {
 	return found
 }
 
+// addSearched adds the places in which [stage.origins] looks, because a new file there changes the image.
+func (s *stage) addSearched(name string, to *inputs.List) {
+	for _, m := range s.copies {
+		rest, ok := below(name, m.to)
+		if !ok {
+			continue
+		}
+		if i := strings.IndexAny(rest, "*?["); i >= 0 {
+			rest = path.Dir(rest[:i+1])
+		}
+		to.Add(filepath.Join(m.from, rest))
+	}
+}
+
 // below returns a path relative to a folder, if it is in the folder or the same.
 func below(name, folder string) (string, bool) {
 	return strings.CutPrefix(name+"/", strings.TrimSuffix(folder, "/")+"/")
@@ -178,6 +204,7 @@ func (d *dockerfile) copy(s *stage, words []string) {
 	last := words[len(words)-1]
 	intoFolder := len(words) > 2 || strings.HasSuffix(last, "/") || path.Base(last) == "." || s.path(last) == s.folder
 	for _, from := range words[:len(words)-1] {
+		source.addSearched(path.Join("/", from), d.inputs)
 		for _, m := range source.origins(path.Join("/", from)) {
 			if info, err := os.Stat(m.from); m.to == "" && intoFolder && err == nil && !info.IsDir() {
 				m.to = info.Name()
@@ -262,15 +289,13 @@ func splitWords(text string) (words []string) {
 	return words
 }
 
-func expand(text string, variables map[string]string) string {
-	lookup := func(name string) (string, bool) {
-		value, ok := variables[name]
-		return value, ok
+// expand replaces the variables of a text. It keeps a text that only a shell can read.
+func expand(text string, variables types.Mapping, inserted *allowance) (string, error) {
+	expanded, err := inserted.substitute(text, variables.Resolve)
+	if err != nil && !errors.Is(err, errTooLong) {
+		return text, nil
 	}
-	if expanded, err := template.SubstituteWithOptions(text, lookup, template.WithoutLogging); err == nil {
-		return expanded
-	}
-	return text
+	return expanded, err
 }
 
 func withoutFlags(words []string) []string {

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // mount is a file or folder of this machine, and its path in a container.
@@ -19,19 +21,8 @@ type mount struct{ from, to string }
 
 // copier reads the files of services.
 type copier struct {
-	root string // no file outside of it is read, not even through a link
-}
-
-// projectRoot returns the repository that a folder is in, or else its Go module, or else the folder.
-func projectRoot(folder string) string {
-	for _, mark := range []string{".git", "go.mod"} {
-		for dir := folder; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-			if _, err := os.Stat(filepath.Join(dir, mark)); err == nil {
-				return dir
-			}
-		}
-	}
-	return folder
+	root   string // no file outside of it is read, not even through a link
+	inputs *inputs.List
 }
 
 // mostBytes is the limit for one mount. Each run writes its files to a simulated disk.
@@ -59,6 +50,7 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 	if err != nil || !filepath.IsLocal(within) {
 		return nil, errors.New("it is outside of the project")
 	}
+	c.inputs.Add(m.from)
 	root, err := os.OpenRoot(c.root)
 	if err != nil {
 		return nil, err
@@ -76,6 +68,9 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 		if skipped && entry.IsDir() {
 			return fs.SkipDir
 		}
+		if entry.IsDir() {
+			c.inputs.Add(filepath.Join(c.root, name))
+		}
 		info, err := root.Stat(name)
 		if skipped || err != nil || !info.Mode().IsRegular() || isSource && info.Size() > mostBytes/16 {
 			return err
@@ -85,6 +80,7 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 		}
 		content, err := root.ReadFile(name) // the exact bytes, as on Linux
 		if !isSource || !scenarioField.Match(content) {
+			c.inputs.Add(filepath.Join(c.root, name))
 			files[path.Join(m.to, strings.TrimPrefix("/"+name, path.Clean("/"+top)))] = string(content)
 		}
 		return err

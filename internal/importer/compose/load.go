@@ -3,131 +3,80 @@
 package compose
 
 import (
-	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
 	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/compose-spec/compose-go/v2/dotenv"
-	"github.com/compose-spec/compose-go/v2/loader"
-	"github.com/compose-spec/compose-go/v2/template"
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
-	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 )
 
-// Load reads Compose files. A later file overrides an earlier file. Paths that do not end in .yaml or .yml are files
-// with variables. Without such a path, the variables are those of the file .env beside the first Compose file.
-// The variables of this process do not count, because a run must be the same on every machine.
+// Load reads a project of this machine. A path is a Compose file, which overrides the earlier ones, or a folder with a
+// project. Other paths are files with variables, and replace the file .env beside the first Compose file.
 func Load(paths ...string) (*Project, error) {
-	details, places, err := readFiles(paths)
+	r := NewReader(textfile.Machine{}, true)
+	for _, path := range paths {
+		if err := r.Add(path); err != nil {
+			return nil, err
+		}
+	}
+	m, err := r.merge(false)
 	if err != nil {
 		return nil, err
 	}
-	defer muteLibrary()()
-	p := &Project{}
-	loaded, err := loader.LoadWithContext(context.Background(), details, func(o *loader.Options) {
-		o.SetProjectName(cmp.Or(loader.NormalizeProjectName(filepath.Base(details.WorkingDir)), "project"), false)
-		o.Interpolate.Substitute = p.substitute
-	})
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", paths[0], err)
-	}
-	files := &copier{root: projectRoot(details.WorkingDir)}
-	for _, name := range loaded.ServiceNames() {
-		s := &Service{Name: name, Place: cmp.Or(places[name], paths[0]), Env: map[string]string{}, Files: map[string]string{}}
-		if err := s.read(loaded, files); err != nil {
+	p := &Project{Root: inputs.Root(m.WorkingDir)}
+	files := &copier{root: p.Root, inputs: &r.inputs}
+	for _, name := range m.ServiceNames() {
+		at := r.placeOf("services", name)
+		s := &Service{Name: name, Place: fmt.Sprintf("%s:%d", at.Path, at.Line), Env: map[string]string{}, Files: map[string]string{}}
+		if s.Replicas = new(m.Services[name]).GetScale(); s.Replicas == 0 {
+			continue
+		}
+		if err := s.read(r, m.Project, files); err != nil {
 			return nil, fmt.Errorf("%s: %s: %w", s.Place, name, err)
 		}
-		if s.Replicas > 0 {
-			p.Services = append(p.Services, s)
-		}
+		p.Services = append(p.Services, s)
 	}
-	slices.Sort(p.Unset)
-	p.Unset = slices.Compact(p.Unset)
+	for _, name := range m.disabled() {
+		r.note("%s does not run: it starts only with COMPOSE_PROFILES=%s", name, m.DisabledServices[name].Profiles[0])
+	}
+	p.Facts = r.facts()
 	return p, nil
 }
 
-// readFiles also returns the place of each service.
-func readFiles(paths []string) (details types.ConfigDetails, places map[string]string, err error) {
-	places, details.Environment = map[string]string{}, types.Mapping{}
-	first := slices.IndexFunc(paths, textfile.IsYAML)
-	if first < 0 {
-		return details, nil, errors.New("expected a Compose file, whose name ends in .yaml or .yml")
-	}
-	if details.WorkingDir, err = filepath.Abs(filepath.Dir(paths[first])); err != nil {
-		return details, nil, err
-	}
-	usual := filepath.Join(filepath.Dir(paths[first]), ".env")
-	if info, err := os.Stat(usual); err == nil && !info.IsDir() && !slices.ContainsFunc(paths, isEnvFile) {
-		paths = append(slices.Clip(paths), usual)
-	}
-	for _, name := range paths {
-		text, err := textfile.Read(name)
-		if err != nil {
-			return details, nil, err
-		}
-		if isEnvFile(name) {
-			variables, err := dotenv.ParseWithLookup(bytes.NewReader(text), details.Environment.Resolve)
-			if err != nil {
-				return details, nil, fmt.Errorf("%s: %w", name, err)
-			}
-			maps.Copy(details.Environment, variables)
-			continue
-		}
-		documents, err := yamlfile.Documents(name, text) // its errors have places, and it limits aliases
-		if err != nil {
-			return details, nil, err
-		}
-		for _, document := range documents {
-			services := yamlfile.Field(document, "services")
-			for i := 0; services != nil && i < len(services.Content); i += 2 {
-				key := services.Content[i]
-				places[key.Value] = cmp.Or(places[key.Value], fmt.Sprintf("%s:%d", name, key.Line))
-			}
-		}
-		details.ConfigFiles = append(details.ConfigFiles, types.ConfigFile{Filename: name, Content: text})
-	}
-	return details, places, nil
-}
-
-func isEnvFile(path string) bool { return !textfile.IsYAML(path) }
-
-// substitute notes the variables that have neither a value nor a default.
-func (p *Project) substitute(text string, lookup template.Mapping) (string, error) {
-	p.Unset = append(p.Unset, unsetIn(text, lookup)...)
-	return template.SubstituteWithOptions(text, lookup, template.WithoutLogging)
-}
-
-func (s *Service) read(project *types.Project, files *copier) error {
+func (s *Service) read(r *Reader, project *types.Project, files *copier) error {
 	c := project.Services[s.Name]
-	s.Image, s.Replicas, s.After = c.Image, c.GetScale(), map[string]string{}
+	s.Image, s.After = c.Image, map[string]string{}
 	built := &stage{}
 	if s.Built = c.Build != nil; s.Built {
 		var err error
-		if built, err = readBuild(c.Build); err != nil {
+		if built, err = r.readBuild(c.Build); errors.Is(err, errTooLong) {
+			return err
+		} else if err != nil {
 			s.Problem, built = err, &stage{}
 		}
 		s.Image = built.base
 	}
-	maps.Copy(s.Env, built.env)
-	for name, value := range c.Environment {
-		if value != nil {
-			s.Env[name] = *value
-		}
+	env, missing, err := r.environmentOf(project, &c)
+	if err != nil {
+		return err
 	}
+	if len(missing) > 0 {
+		return fmt.Errorf("env_file names %s, which is missing", strings.Join(missing, " and "))
+	}
+	maps.Copy(s.Env, built.env)
+	maps.Copy(s.Env, env)
 	s.Folder = cmp.Or(c.WorkingDir, built.folder)
-	s.readCommand(&c, built)
+	s.readCommand(&c, built, &r.inputs)
 	s.readNames(project, &c)
 	s.readRestart(&c)
 	for name, d := range c.DependsOn {
@@ -145,18 +94,14 @@ func (s *Service) read(project *types.Project, files *copier) error {
 	return s.readObjects(project, &c, files)
 }
 
-func readBuild(b *types.BuildConfig) (*stage, error) {
+func (r *Reader) readBuild(b *types.BuildConfig) (*stage, error) {
 	if info, err := os.Stat(b.Context); err != nil || !info.IsDir() {
 		return nil, fmt.Errorf("its context %s is not a folder on this machine", b.Context)
 	}
 	text := []byte(b.DockerfileInline)
 	if len(text) == 0 {
-		name := b.Dockerfile
-		if !filepath.IsAbs(name) {
-			name = filepath.Join(b.Context, name)
-		}
 		var err error
-		if text, err = textfile.Read(name); errors.Is(err, fs.ErrNotExist) && b.Dockerfile == "Dockerfile" {
+		if text, err = r.inputs.Read(r.files, within(b.Context, b.Dockerfile)); errors.Is(err, fs.ErrNotExist) && b.Dockerfile == "Dockerfile" {
 			return &stage{}, nil // the context itself can be a main package
 		} else if err != nil {
 			return nil, err
@@ -168,11 +113,12 @@ func readBuild(b *types.BuildConfig) (*stage, error) {
 			args[name] = *value
 		}
 	}
-	return readDockerfile(string(text), b.Context, b.Target, args)
+	d := &dockerfile{context: b.Context, given: args, inputs: &r.inputs}
+	return d.read(string(text), b.Target)
 }
 
 // readCommand finds the program and its arguments. An entry point of the service also drops the command of its image.
-func (s *Service) readCommand(c *types.ServiceConfig, built *stage) {
+func (s *Service) readCommand(c *types.ServiceConfig, built *stage, searched *inputs.List) {
 	entrypoint, command := built.entrypoint, built.command
 	if c.Entrypoint != nil {
 		entrypoint, command = c.Entrypoint, nil
@@ -181,13 +127,13 @@ func (s *Service) readCommand(c *types.ServiceConfig, built *stage) {
 		command = c.Command
 	}
 	s.command = strings.Join(slices.Concat(entrypoint, command), " ")
-	words, err := withoutShell(slices.Concat(entrypoint, command), s.Env)
+	words, err := withoutShell(slices.Concat(entrypoint, command), s.Env, new(allowance))
 	if s.ArgsErr = err; !s.Built || s.IsPostgres() || s.IsRedis() {
 		s.Args = words
 		return
 	}
 	if s.Problem == nil {
-		s.findProgram(words, built, c.Build.Context)
+		s.findProgram(words, built, c.Build.Context, searched)
 	}
 }
 

@@ -12,10 +12,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // withoutShell returns the command that sh -c would run, if it is a single one.
-func withoutShell(words []string, env map[string]string) ([]string, error) {
+func withoutShell(words []string, env map[string]string, inserted *allowance) ([]string, error) {
 	if len(words) == 0 {
 		return nil, nil
 	}
@@ -23,9 +25,13 @@ func withoutShell(words []string, env map[string]string) ([]string, error) {
 	isShell := name == "sh" || name == "bash" || name == "ash"
 	switch {
 	case isShell && len(words) >= 3 && words[1] == "-c" && !strings.ContainsAny(strings.TrimSpace(words[2]), ";&|<>`(\n"):
-		return withoutShell(splitWords(expand(strings.TrimPrefix(words[2], "exec "), env)), env)
+		line, err := expand(strings.TrimPrefix(words[2], "exec "), env, inserted)
+		if err != nil {
+			return nil, err
+		}
+		return withoutShell(splitWords(line), env, inserted)
 	case (name == "tini" || name == "dumb-init" || name == "--") && len(words) > 1:
-		return withoutShell(words[1:], env)
+		return withoutShell(words[1:], env, inserted)
 	case isShell || strings.HasSuffix(name, ".sh"):
 		return nil, fmt.Errorf("it starts with a shell script, which Orrery cannot run: %s", strings.Join(words, " "))
 	}
@@ -33,7 +39,7 @@ func withoutShell(words []string, env map[string]string) ([]string, error) {
 }
 
 // findProgram finds the main package that the words of a command start.
-func (s *Service) findProgram(words []string, built *stage, context string) {
+func (s *Service) findProgram(words []string, built *stage, context string, searched *inputs.List) {
 	if len(words) > 2 && words[0] == "go" && words[1] == "run" {
 		if p, rest, ok := built.goCommand(words[2:], context); ok {
 			s.Package, s.Tags, s.Args = p.folder, p.tags, rest
@@ -46,7 +52,7 @@ func (s *Service) findProgram(words []string, built *stage, context string) {
 	}
 	candidates := built.programs
 	if len(candidates) == 0 && !otherLanguage(name, built.base) { // such as after RUN make
-		candidates = mainPackages(context)
+		candidates = mainPackages(context, searched)
 	}
 	i := slices.IndexFunc(candidates, func(p program) bool { return p.name == name })
 	if i < 0 && !slices.ContainsFunc(candidates, func(p program) bool { return p.folder != candidates[0].folder }) {
@@ -70,7 +76,7 @@ func otherLanguage(command, image string) bool {
 }
 
 // mainPackages returns the context itself if it is one, and else those below it.
-func mainPackages(context string) (found []program) {
+func mainPackages(context string, searched *inputs.List) (found []program) {
 	_ = filepath.WalkDir(context, func(folder string, entry fs.DirEntry, err error) error { // an unreadable folder has none
 		switch {
 		case err != nil || !entry.IsDir():
@@ -79,6 +85,8 @@ func mainPackages(context string) (found []program) {
 		case isMain(folder):
 			found = append(found, program{name: entry.Name(), folder: folder})
 			return fs.SkipDir
+		default:
+			searched.Add(folder)
 		}
 		return nil
 	})

@@ -3,47 +3,47 @@ package draft
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/internal/base/format"
-	"github.com/orrery-sim/orrery/internal/base/textfile"
-	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
 
-func isCompose(path string) bool {
-	if !textfile.IsYAML(path) {
-		return false
+// Compose drafts a scenario that runs the code of a Compose project. The path is a Compose file, or a folder in which
+// docker compose finds one. The result is nil if it is neither.
+func Compose(path string) ([]byte, error) {
+	if !compose.IsProject(path) {
+		return nil, nil
 	}
-	text, err := textfile.Read(path)
-	if err != nil {
-		return false
-	}
-	documents, err := yamlfile.Documents(path, text)
-	if err != nil || len(documents) == 0 || yamlfile.Field(documents[0], "scenario") != nil {
-		return false
-	}
-	return yamlfile.Field(documents[0], "services") != nil || yamlfile.Field(documents[0], "include") != nil
+	return forCompose(path)
 }
 
-// forCompose drafts a scenario that runs the code of a Compose file. Its clients only read, because a guess about
-// the meaning of a request could report a bug where there is none.
+// forCompose writes the draft. Its clients only read, because a guess about the meaning of a request could report a bug
+// where there is none.
 func forCompose(path string) ([]byte, error) {
 	project, err := compose.Load(path)
 	if err != nil {
 		return nil, err
 	}
-	folder, err := filepath.Abs(filepath.Dir(path))
+	folder, err := filepath.Abs(path)
 	if err != nil {
 		return nil, err
+	}
+	if !isFolder(path) {
+		folder = filepath.Dir(folder)
 	}
 	l := &lines{}
 	l.add("scenario: "+cmp.Or(strings.Trim(notInNames.ReplaceAllString(filepath.Base(folder), "-"), "-."), "services"), "")
 	l.add(fmt.Sprintf("format: %d", format.Scenario.Number), "")
 	l.add("shows: The services start, and survive a storm. No check judges their data yet.", "")
 	l.add("compose: "+plainOrQuoted(filepath.ToSlash(path)), "")
+	for _, note := range project.Notes {
+		l.add("# "+escape.Line(note), "")
+	}
 	var others []string
 	for _, s := range project.Services {
 		if (s.Package == "" || s.ArgsErr != nil) && !s.IsPostgres() && !s.IsRedis() && !s.IsObserver() && !s.HasStandIn() {
@@ -63,6 +63,11 @@ func forCompose(path string) ([]byte, error) {
 	l.add("storm: {dense: true, budget: {down: 1, loss: 10%, delay: 200ms}, for: 100ms-2s}", "random faults")
 	l.add("run: 5s", "")
 	return l.text(), nil
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
 }
 
 func plainOrQuoted(path string) string {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/base/format"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
 
 // Scenario drafts the scenario file of a program: a folder with package main, or a WebAssembly file. The result is
@@ -26,7 +27,7 @@ func Scenario(paths ...string) ([]byte, error) {
 		return nil, nil
 	}
 	path := paths[0]
-	if isCompose(path) {
+	if !isFolder(path) && compose.IsProject(path) {
 		return forCompose(path)
 	}
 	if textfile.Ext(path) == ".wasm" {

@@ -35,6 +35,7 @@ func (r *Reader) compose(n *yaml.Node, fields map[string]*yaml.Node, d *Deployme
 	if len(others.Content) > 0 {
 		r.programs(others, d)
 	}
+	d.Notes = append(d.Notes, project.Notes...)
 	if len(project.Unset) > 0 {
 		d.note("these variables of the Compose file are not in .env, and count as empty: %s", strings.Join(project.Unset, ", "))
 	}
@@ -48,9 +49,10 @@ func (r *Reader) compose(n *yaml.Node, fields map[string]*yaml.Node, d *Deployme
 }
 
 func (r *Reader) project(n *yaml.Node) *compose.Project {
+	const expected = "a Compose file or its folder, or a list of these and of files with variables"
 	var paths []string
 	for _, item := range alternatives(n) {
-		paths = append(paths, locate.File(r.text(item, "compose", "a Compose file, or a list of such files and files with variables"), r.File))
+		paths = append(paths, locate.File(r.text(item, "compose", expected), r.File))
 	}
 	if len(r.Errors) > 0 {
 		return nil
