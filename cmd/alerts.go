@@ -69,6 +69,7 @@ lasts from a fault until clients are served well again. It harms clients if it b
 					if sweep.From, sweep.To, err = seedRange(seeds); err != nil {
 						return err
 					}
+					sweep.Scenario = scenario.ForSweep(o)
 				}
 				list = append(list, sweep)
 			}

@@ -51,6 +51,9 @@ func (pr *proof) run(p program, c *cobra.Command, sweep scenarios.Sweep) (err er
 		return err
 	}
 	pr.conclude(int(sweep.To-sweep.From+1), c.Context().Err() != nil)
+	if r := pr.Replacement; r != nil && pr.Proved {
+		pr.Statement += fmt.Sprintf(" This says nothing about %s, which did not run.", r.Asked)
+	}
 	if pr.Proved {
 		pr.Controls = runControls(c, sweep, pr.Summary)
 	}
@@ -63,6 +66,9 @@ func (pr *proof) conclude(needed int, interrupted bool) {
 	seeds := "all seeds"
 	if pr.Tested < pr.Done {
 		seeds = "the tested seeds"
+	}
+	if r := pr.Replacement; r != nil { // the statement is what people and scripts read, so it must not pass for one about another file
+		seeds += " of " + r.Runs
 	}
 	pr.code = sim.Unknown.ExitCode()
 	switch strict := pr.Strict(); {
@@ -99,7 +105,7 @@ func (pr *proof) write(out io.Writer, sweep scenarios.Sweep) error {
 
 // scope returns a table of the conditions and the checks that the statement is about.
 func (pr *proof) scope(s *scenarios.Scenario, o scenarios.Options) [][]string {
-	rows := [][]string{{"workload", fmt.Sprintf("%v of %s", s.Run+s.Settle, s.Workload.Summary())}}
+	rows := [][]string{{"workload", s.WorkloadText()}}
 	section := func(title string, lines []string) {
 		for _, line := range lines {
 			rows, title = append(rows, []string{title, line}), ""

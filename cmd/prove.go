@@ -61,7 +61,7 @@ The scenario can be a saved failure. Its seed runs first, and must not fail any 
 				const first, last = 1_000_000, 1_000_000_000 // sweeps begin with seed 1
 				from = first + rand.Uint64N(last-first)
 			}
-			fixed := *scenario
+			fixed := *scenario.ForSweep(o)
 			fixed.Expect = sim.OK
 			if scenario.Expect == sim.Stuck && scenario.Check == "" && slices.Contains(scenario.Checks, "progress") {
 				fixed.Check = "progress"

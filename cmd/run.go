@@ -135,6 +135,7 @@ func (s *settings) loadSeed(c *cobra.Command, name string) (*scenarios.Scenario,
 		if o.Seed = s.seed; !c.Flags().Changed("seed") {
 			o.Seed = scenario.DefaultSeed()
 		}
+		scenario = scenario.ForRun(o)
 	}
 	return scenario, o, err
 }

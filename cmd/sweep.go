@@ -65,7 +65,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			for _, n := range slices.Concat(scenario.System.Notes, o.Notes) {
 				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", n)
 			}
-			sweep := scenarios.Sweep{Scenario: scenario, Options: o, From: from, To: to, Workers: workers, Stop: stop}
+			sweep := scenarios.Sweep{Scenario: scenario.ForSweep(o), Options: o, From: from, To: to, Workers: workers, Stop: stop}
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
 			}
@@ -209,6 +209,9 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 		fmt.Fprintf(out, ", %.0f per second", rate)
 	}
 	fmt.Fprintln(out)
+	if s.Replacement != nil {
+		fmt.Fprintf(out, "  note: %v\n", s.Replacement)
+	}
 	for _, name := range outcomes(s) {
 		note := ""
 		if name == s.Expected && name != sim.OK.String() {

@@ -2,9 +2,7 @@ package scenarios
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
-	"slices"
 	"strings"
 )
 
@@ -52,22 +50,6 @@ func (s *Scenario) former() *Scenario {
 	if s.describer != nil { // each reading makes a new system, so a difference is no change
 		former.System = described
 	}
-	former.Name, former.Knobs, former.drawn = s.Name, knobs, []drawnValue{}
+	former.Knobs, former.drawn = knobs, []drawnValue{}
 	return former
-}
-
-// formerRun prepares a run that s has refused in the earlier file of s. If that fails too, it returns the refusal.
-func (s *Scenario) formerRun(o Options, refusal error) (*Run, error) {
-	former := s.former()
-	if former == nil {
-		return nil, refusal
-	}
-	reason, _, _ := strings.Cut(refusal.Error(), "\n")
-	note := fmt.Sprintf("this run uses %s-%s, because the present file does not fit: %s", s.FullName(), formerRelease, reason)
-	o.Notes = append(slices.Clone(o.Notes), note)
-	r, err := prepareRun(former, o)
-	if err != nil {
-		return nil, refusal
-	}
-	return r, nil
 }

@@ -34,6 +34,7 @@ const mostMoments = 10
 // same faults, but with other latencies, timeouts and requests. The search halves the time in which the odds of
 // failing rise the most, so it finds the moment that decided. Progress gets the number of runs so far, and can be nil.
 func FindOdds(ctx context.Context, s *Scenario, o Options, futures int, progress func(runs int)) (*Odds, error) {
+	s = s.ForRun(o)
 	run, err := NewRun(s, o)
 	if err != nil {
 		return nil, err

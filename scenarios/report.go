@@ -70,6 +70,9 @@ type Report struct {
 	// Assertions says how often the run reached each [sim.Assertion].
 	Assertions map[string]int `json:"assertions,omitempty"`
 
+	// Replacement is nil unless Scenario is another file than the one that was asked for.
+	Replacement *Replacement `json:"replacement,omitempty"`
+
 	// Blamed is the check whose verdict is the Reason, or "". Node is where the run ended early, or "".
 	Blamed string `json:"-"`
 	Node   string `json:"-"`
@@ -233,6 +236,9 @@ func (r *Run) describe(out sim.Outcome, results []Result) *Report {
 	}
 	if list := r.judgedAtEnd(); r.follower != nil && len(list) > 0 {
 		rep.Notes = append(rep.Notes, "judged at the end, from all operations in memory: "+strings.Join(list, ", "))
+	}
+	if rep.Replacement = s.replacement; s.replacement != nil {
+		rep.Notes = append(rep.Notes, s.replacement.String())
 	}
 	s.describeWorld(rep)
 	for _, f := range slices.Concat(r.storm, r.Faults.Drawn()) {

@@ -97,15 +97,21 @@ type Run struct {
 }
 
 // NewRun prepares a run. The caller must close it.
+//
+// If a built-in scenario refuses the options, NewRun tries its earlier file, and the report names that one.
+// To keep one file for several runs, see [Scenario.ForRun] and [Scenario.ForSweep].
 func NewRun(s *Scenario, o Options) (*Run, error) {
 	if s.driven != nil {
 		return newDriven(s, o)
 	}
 	r, err := prepareRun(s, o)
-	if err != nil {
-		return s.formerRun(o, err)
+	if err == nil {
+		return r, nil
 	}
-	return r, nil
+	if chosen := s.ForRun(o); chosen.replacement != s.replacement {
+		return prepareRun(chosen, o)
+	}
+	return nil, err
 }
 
 func prepareRun(s *Scenario, o Options) (*Run, error) {

@@ -20,7 +20,7 @@ func (r *Run) Saved() *Scenario {
 	for _, name := range s.System.Defaults.Saved {
 		s.Knobs[name] = r.Cluster.Values[name]
 	}
-	s.fixed, s.drawn, s.moved = nil, nil, 0
+	s.fixed, s.drawn, s.moved, s.replacement = nil, nil, 0, nil
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm
 	return &s
 }

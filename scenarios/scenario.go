@@ -60,6 +60,9 @@ type Scenario struct {
 	start *time.Duration // from which Faults, Storm and Run count; nil leaves it to [System.Ready]
 	moved time.Duration  // the start, after a run has added it to Faults and Run
 
+	chosen      choice       // 0 until its file is settled
+	replacement *Replacement // nil unless it is an earlier file that runs instead of the present one
+
 	faultsReplaced bool // by those of the options
 
 	fixed []string     // the aspects of the world that a dense storm does not draw

@@ -97,6 +97,9 @@ type Summary struct {
 	Events   uint64         `json:"events"`
 	Warnings []string       `json:"warnings,omitempty"` // about the scenario file
 
+	Workload    string       `json:"workload"`              // see [Scenario.WorkloadText]
+	Replacement *Replacement `json:"replacement,omitempty"` // if Scenario is another file than the one that was asked for
+
 	Served   []Served       `json:"served,omitempty"`   // by all seeds
 	Untested map[string]int `json:"untested,omitempty"` // what seeds could not have shown, and the number of those seeds
 
@@ -138,6 +141,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	if s.Workers < 0 {
 		return nil, fmt.Errorf("%d workers, expected 1 or more, or 0 for one per core", s.Workers)
 	}
+	s.Scenario = s.Scenario.ForSweep(s.Options)
 	probe, err := NewRun(s.Scenario, s.options(s.From))
 	if err != nil {
 		return nil, err
@@ -150,6 +154,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 		Scenario: s.Scenario.FullName(), Mutant: s.Options.mutant(s.Scenario), From: s.From, To: s.To,
 		Outcomes: map[string]int{}, Expected: s.Scenario.Expect.String(), Warnings: s.Scenario.Warnings, storm: s.Scenario.isStorm(),
 		dense: s.Scenario.isDense(), code: code,
+		Workload: s.Options.Extend(s.Scenario).WorkloadText(), Replacement: s.Scenario.replacement,
 	}}
 	for _, r := range s.Done {
 		if r.Seed >= s.From && r.Seed <= s.To && !q.done[r.Seed] {

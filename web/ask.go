@@ -49,7 +49,10 @@ func (a Ask) load(c scenarios.Catalog) (*scenarios.Scenario, scenarios.Options, 
 		return s, o, err
 	}
 	s, err := c.Load(a.Scenario)
-	return s, o, err
+	if err != nil {
+		return nil, o, err
+	}
+	return s.ForRun(o), o, nil
 }
 
 // file returns the name under which the page offers the text for download.

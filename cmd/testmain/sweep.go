@@ -29,7 +29,10 @@ func Sweep(t *testing.T, s scenarios.Sweep) *scenarios.Summary {
 	if err := seedsOfFlags(&s); err != nil {
 		t.Fatal(err)
 	}
-	s.Stop = cmp.Or(s.Stop, 1)
+	s.Scenario, s.Stop = s.Scenario.ForSweep(s.Options), cmp.Or(s.Stop, 1)
+	if r := s.Scenario.Replacement(); r != nil {
+		t.Log(r)
+	}
 	sum, err := s.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

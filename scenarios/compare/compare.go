@@ -114,6 +114,7 @@ func (c Comparison) Run(ctx context.Context) (*Table, error) {
 	if c.Variants, err = c.variants(); err != nil {
 		return nil, err
 	}
+	c.Variants = withOneFile(c.Variants)
 	q := &queue{Comparison: c, next: c.From, done: map[uint64]bool{}, waiting: map[uint64][]*sample{}}
 	q.varies, q.columns = differences(c.Variants)
 	if c.Done != nil {
@@ -136,6 +137,24 @@ func (c Comparison) Run(ctx context.Context) (*Table, error) {
 	}
 	q.run(ctx)
 	return q.table(), nil
+}
+
+// withOneFile returns variants in which those of one scenario run the same file, so that only their settings differ.
+func withOneFile(list []Variant) []Variant {
+	options := map[*scenarios.Scenario][]scenarios.Options{}
+	for _, v := range list {
+		options[v.Scenario] = append(options[v.Scenario], v.Options)
+	}
+	chosen := map[*scenarios.Scenario]*scenarios.Scenario{}
+	list = slices.Clone(list)
+	for i := range list {
+		s := list[i].Scenario
+		if chosen[s] == nil {
+			chosen[s] = s.ForSweep(options[s]...)
+		}
+		list[i].Scenario = chosen[s]
+	}
+	return list
 }
 
 // Runs returns the total number of runs.

@@ -27,6 +27,9 @@ type Table struct {
 	Columns   []Column     `json:"columns"`
 	formerTable
 
+	Workloads    []string                 `json:"workloads"`              // of the Scenarios, in the same order
+	Replacements []*scenarios.Replacement `json:"replacements,omitempty"` // earlier files that ran instead of present ones
+
 	caveat  string // what else can explain a difference
 	rows    []Row
 	columns []*column // to continue with
@@ -90,6 +93,10 @@ func (q *queue) table() *Table {
 		v := &q.Variants[i]
 		if name := v.Scenario.FullName(); !slices.Contains(t.Scenarios, name) {
 			t.Scenarios = append(t.Scenarios, name)
+			t.Workloads = append(t.Workloads, v.Options.Extend(v.Scenario).WorkloadText())
+		}
+		if r := v.Scenario.Replacement(); r != nil && !slices.Contains(t.Replacements, r) {
+			t.Replacements = append(t.Replacements, r)
 		}
 		t.Mutant = v.Options.Mutant
 		t.Columns = append(t.Columns, c.finish())
@@ -349,6 +356,9 @@ func (t *Table) WriteText(out io.Writer, width int) error {
 		fmt.Fprintf(&b, ", mutant %s", t.Mutant)
 	}
 	b.WriteString(", " + t.seeds() + "\n")
+	for _, r := range t.Replacements {
+		b.WriteString(strings.Join(words.Wrap("note: "+r.String(), width), "\n") + "\n")
+	}
 	if t.Summary != "" {
 		b.WriteString("\n" + strings.Join(words.Wrap(t.Summary, width), "\n") + "\n")
 	}

@@ -122,6 +122,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if c.Seeds == 0 {
 		c.Seeds = DefaultSeeds
 	}
+	c.Scenario = c.Scenario.ForRun(c.Options)
 	if err := knownCheck(c.Scenario, c.Check); err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ const mostCauses = 10
 // Causes names the causes of the failures that a sweep has found, and merges groups with the same cause. It tells
 // the story of the lowest seed of each group, so it repeats some runs.
 func Causes(ctx context.Context, s scenarios.Sweep, sum *scenarios.Summary) {
+	s.Scenario = s.Scenario.ForSweep(s.Options)
 	var merged []scenarios.Cause
 	places := map[string]int{} // in merged, by the kind of a cause
 	for i, c := range sum.Causes {

@@ -8,6 +8,8 @@
 //	6.36s  n4 still believes it is the leader.
 //
 // It reads the record of the run and the evidence of the check that failed, so it works for every
-// system. Of a run that passed, it tells the longest outage, or the phase with the most failures or the longest waits,
+// system. It reads the values that checks and breaches mention, and never their words.
+//
+// Of a run that passed, it tells the longest outage, or the phase with the most failures or the longest waits,
 // and the point that its system has named, see [scenarios.Cluster.Point].
 package story

@@ -75,20 +75,17 @@ func (s Script) Do(at time.Duration, what string) (Script, error) {
 	if err != nil {
 		return s, err
 	}
-	before := s
+	s = s.withFile()
 	s.Acts = append(slices.Clone(s.Acts), faults.Fault{When: faults.When{At: at}, Step: w})
-	if err := s.pinned().Check(); err == nil || before.pinned().Check() == nil {
-		return s, err
-	}
 	return s, s.Check()
 }
 
-// pinned returns the script with a scenario of one seed. That refuses a fault which does not fit, where a built-in
-// storm would turn to its file of an earlier release, and so change the past.
-func (s Script) pinned() Script {
-	single := *s.Scenario
-	single.Seed = new(s.Seed)
-	s.Scenario = &single
+// withFile returns the script with the file that it runs now. A later change that does not fit is then refused, where a
+// built-in storm would turn to its earlier file, and so change the past.
+func (s Script) withFile() Script {
+	if !s.Edited() {
+		s.Scenario = s.Scenario.ForRun(s.Options())
+	}
 	return s
 }
 

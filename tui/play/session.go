@@ -39,6 +39,7 @@ type change struct {
 
 // Open begins to play a script, at its first instant.
 func Open(s Script) (*Session, error) {
+	s = s.withFile()
 	t, err := tape.Keep(s.Base(), s.Options(), s.Keep)
 	if err != nil {
 		return nil, err

@@ -29,6 +29,10 @@ func (t *Tape) Again(s *scenarios.Scenario, o scenarios.Options, upTo uint64) (*
 }
 
 func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, upTo uint64) (*Tape, error) {
+	s = s.ForRun(o)
+	if base != nil && base.scenario.FullName() != s.FullName() { // two files share no events
+		base = nil
+	}
 	t := &Tape{scenario: s, options: o, budget: budget, done: make(chan struct{})}
 	rec := &recorder{tape: t}
 	ro := record.Options{Events: budget, Replay: scene.Replay(s, o), Instant: rec.instant}
@@ -47,11 +51,7 @@ func start(s *scenarios.Scenario, o scenarios.Options, budget int, base *Tape, u
 		return nil, err
 	}
 	s = run.Scenario
-	t.length, t.dense = s.Run+s.Settle, s.Storm != nil && s.Storm.Dense
-	if base != nil && base.dense != t.dense { // one of the runs uses the file of an earlier release, so they share no events
-		run.Close()
-		return start(t.scenario, t.options, budget, nil, 0)
-	}
+	t.length = s.Run + s.Settle
 	t.scene.Store(&scene.Scene{Every: scene.Round(0), End: t.length, FaultsEnd: s.Run})
 	go rec.execute(run)
 	return t, nil

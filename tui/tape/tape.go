@@ -21,7 +21,6 @@ import (
 type Tape struct {
 	*record.Run
 	scenario *scenarios.Scenario
-	dense    bool          // the run has a dense storm
 	length   time.Duration // of the run, if it does not end early
 	options  scenarios.Options
 	budget   int

@@ -74,6 +74,7 @@ func (s Search) Run(ctx context.Context) (*Ranking, error) {
 			"hint: orrery sweep searches other systems for failures", s.Scenario.FullName())
 	}
 	s.Options.NoFaults, s.Options.For, s.Options.Context = true, Begin+Length+After, ctx
+	s.Scenario = s.Scenario.ForRun(s.Options)
 	graph := &graph{}
 	calm, err := s.execute(ctx, nil, graph.watch)
 	if err != nil || calm == nil {

@@ -21,6 +21,7 @@ type Header struct {
 	From     uint64            `json:"from"`
 	To       uint64            `json:"to"`
 	Identity identity.Identity `json:"identity"`
+	Workload string            `json:"workload,omitempty"` // for people; earlier releases have none
 }
 
 // Stored is the content of a journal.
@@ -82,7 +83,7 @@ type journal struct {
 func newJournal(s scenarios.Sweep, id identity.Identity) *journal {
 	cache, err := os.UserCacheDir()
 	return &journal{
-		Header: Header{format.Journal.Number, s.Scenario.FullName(), s.From, s.To, id},
+		Header: Header{format.Journal.Number, s.Scenario.FullName(), s.From, s.To, id, s.Options.Extend(s.Scenario).WorkloadText()},
 		dir:    filepath.Join(cache, "orrery", "sweeps"), topic: topic(s, id), err: err,
 	}
 }

@@ -25,6 +25,7 @@ type Config struct {
 
 // Run runs a sweep until it is finished, its time is over, or ctx ends.
 func Run(ctx context.Context, s scenarios.Sweep, c Config) (*scenarios.Summary, error) {
+	s.Scenario = s.Scenario.ForSweep(s.Options) // the identity and the journal must name the file that runs
 	id, err := identify(s)
 	if err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ import (
 
 // TestFormerCommandLines expects the hashes that 0.2 prints.
 func TestFormerCommandLines(t *testing.T) {
-	orrery(t, "run", "raft/storm", "--fault", "at 19s: crash n6", "--json").expect(0, "34d84c5a1135d184", "uses raft/storm-35ea562")
+	orrery(t, "run", "raft/storm", "--fault", "at 19s: crash n6", "--json").expect(0, "34d84c5a1135d184", "raft/storm-35ea562 runs instead")
 	orrery(t, "run", "echo/storm-35ea562", "--mutant", "unsynced", "--json").expect(1, "a170d62fc4c00a38")
 	orrery(t, "run", "raft/storm", "--fault", "at 1s: crash n7").expect(64, `unknown node or role "n7"`)
 }
@@ -37,9 +37,9 @@ func TestFormerStorms(t *testing.T) {
 		for _, node := range prepare(t, former, o).World.Nodes() {
 			o.Faults = append(o.Faults, fault(t, "at "+(former.Run-time.Millisecond).String()+": isolate "+node.Name()))
 		}
-		if run := prepare(t, s, o); len(run.Options.Notes) > 0 {
+		if run := prepare(t, s, o); run.Scenario.Replacement() != nil {
 			fellBack++
-			if former.Name = s.Name; !bytes.Equal(run.Scenario.YAML(), former.YAML()) {
+			if !bytes.Equal(run.Scenario.YAML(), former.YAML()) {
 				t.Errorf("%s runs as\n%s\nexpected\n%s", name, run.Scenario.YAML(), former.YAML())
 			}
 		}
