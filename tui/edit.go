@@ -100,12 +100,16 @@ func defaultEditor() string {
 // editorCommand returns the command that edits a file. The editor can have arguments, as for git. The line can be 0.
 func editorCommand(editor, path string, line int) *exec.Cmd {
 	words := strings.Fields(editor)
+	if quoted, ok := strings.CutPrefix(editor, `"`); ok { // such as "C:\Program Files\Vim\vim.exe" -n
+		program, rest, _ := strings.Cut(quoted, `"`)
+		words = append([]string{program}, strings.Fields(rest)...)
+	}
 	if strings.HasPrefix(path, "-") || strings.HasPrefix(path, "+") {
 		path = "." + string(filepath.Separator) + path
 	}
 	args := []string{path}
 	knowLines := []string{"vi", "vim", "nvim", "nano", "pico", "emacs", "emacsclient", "micro", "kak", "joe", "hx"}
-	if line > 0 && slices.Contains(knowLines, filepath.Base(words[0])) {
+	if line > 0 && slices.Contains(knowLines, strings.TrimSuffix(filepath.Base(words[0]), ".exe")) {
 		args = []string{fmt.Sprint("+", line), path}
 	}
 	if runtime.GOOS == "windows" {

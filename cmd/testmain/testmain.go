@@ -85,16 +85,17 @@ func playCase(c *simtest.Case) error {
 }
 
 func open(script *play.Script, at time.Duration) error {
-	terminal, err := os.OpenFile("/dev/tty", os.O_RDWR, 0)
+	keyboard, screen, err := tea.OpenTTY() // on Windows, these are two files
 	if err != nil {
 		return fmt.Errorf("-sim.play needs a terminal: %w", err)
 	}
-	defer terminal.Close()
+	defer keyboard.Close()
+	defer screen.Close()
 	m, err := tui.New(tui.Config{Dir: ".", At: at.String(), Script: script})
 	if err != nil {
 		return err
 	}
-	if err := tui.Run(context.Background(), m, terminal, terminal); err != nil && !errors.Is(err, tea.ErrInterrupted) {
+	if err := tui.Run(context.Background(), m, keyboard, screen); err != nil && !errors.Is(err, tea.ErrInterrupted) {
 		return err
 	}
 	return nil

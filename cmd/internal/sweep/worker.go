@@ -42,7 +42,7 @@ func IsWorker() bool { return os.Getenv(workerVariable) != "" }
 func Serve(s scenarios.Sweep, in io.Reader) error {
 	out := os.Stdout
 	os.Stdout = os.Stderr // for whatever the simulated code prints
-	signal.Ignore(os.Interrupt)
+	ignoreInterrupts()
 	id, err := identify(s)
 	if err != nil {
 		return err
@@ -80,6 +80,15 @@ func Serve(s scenarios.Sweep, in io.Reader) error {
 		}
 	}
 	return seeds.Err()
+}
+
+// ignoreInterrupts leaves Ctrl-C to the sweep, which would otherwise blame the running seed for the end of this worker.
+func ignoreInterrupts() {
+	if runtime.GOOS == "windows" { // it ends a process that has no handler
+		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+		return
+	}
+	signal.Ignore(os.Interrupt)
 }
 
 // errWorker ends a sweep: no seed is to blame for it.

@@ -18,15 +18,18 @@ import (
 func Cores() int { return runtime.GOMAXPROCS(0) }
 
 // Workers returns one worker for each core, or fewer if each needs a number of bytes that does not fit that often.
-func Workers(need int64) int { return fitting(Cores(), need, freeMemory(os.DirFS("/"))) }
+func Workers(need int64) int { return fitting(Cores(), need, freeMemory()) }
 
 func fitting(cores int, need, free int64) int {
 	return int(min(int64(cores), max(free/max(need, 1), 1)))
 }
 
-// freeMemory returns the bytes that Linux has left, within the limit of a container. It is unlimited on other systems.
-func freeMemory(root fs.FS) int64 {
-	free := int64(math.MaxInt64)
+// unknownMemory stands for the free memory of a system that does not tell it.
+const unknownMemory int64 = math.MaxInt64
+
+// freeOnLinux returns the bytes that Linux has left, within the limit of a container.
+func freeOnLinux(root fs.FS) int64 {
+	free := unknownMemory
 	for _, source := range []struct {
 		file, label string
 		unit        int64

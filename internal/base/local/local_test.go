@@ -1,6 +1,8 @@
 package local
 
 import (
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -20,9 +22,18 @@ func TestWorkersFitTheMemory(t *testing.T) {
 		{meminfo, "1000\n", 1},
 	} {
 		root := fstest.MapFS{"proc/meminfo": {Data: []byte(c.meminfo)}, "sys/fs/cgroup/memory.max": {Data: []byte(c.limit)}}
-		if got := fitting(16, 1<<30, freeMemory(root)); got != c.want {
+		if got := fitting(16, 1<<30, freeOnLinux(root)); got != c.want {
 			t.Errorf("%+v: %d workers", c, got)
 		}
+	}
+}
+
+func TestThisSystemTellsItsFreeMemory(t *testing.T) {
+	if !slices.Contains([]string{"linux", "darwin", "windows"}, runtime.GOOS) {
+		t.Skip("Orrery does not ask this system")
+	}
+	if free := freeMemory(); free < 1<<20 || free > 1<<50 {
+		t.Errorf("%d bytes are free", free)
 	}
 }
 

@@ -102,6 +102,7 @@ var libraries = []struct{ pkg, may, why string }{
 	{"internal/view/course", "go.yaml.in/yaml/v3", "the chapters are YAML files"},
 	{"cmd/internal/chart", "gonum.org/v1/plot", "it draws charts"},
 	{"nodes/...", "", "systems implement their protocol themselves; to run a real library, add a row"},
+	{"internal/base/local", "golang.org/x/sys", "it asks macOS and Windows for their free memory"},
 	{"internal/base/locate", "go.yaml.in/yaml/v3", "it changes the path of a program in a scenario file"},
 	{"internal/base/textfile/yamlfile", "go.yaml.in/yaml/v3", "it parses YAML for all readers"},
 	{"internal/base/textfile/yamledit", "go.yaml.in/yaml/v3", "it checks its edits against the parsed file"},

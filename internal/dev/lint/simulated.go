@@ -39,6 +39,7 @@ var exceptions = []exception{
 	{"sim/guard.go", "goroutine channel sync", "only another goroutine can detect, in real time, that a process never yields"},
 	{"sim/hang.go", "clock channel outside", "only real time and the state of goroutines show that a process never yields"},
 	{"sim/hang_cpu.go", "outside", "a process may use a limited CPU time without yielding"},
+	{"sim/hang_cpu_windows.go", "outside", "Windows tells the CPU time in another way"},
 	{"sim/hang_cpu_other.go", "clock outside", "some systems do not say how much CPU time a program has used"},
 	{"sim/proc.go", "goroutine channel", "a killed process that recovers from its panic must be ended by Goexit, which also ends a goroutine"},
 	{"sim/record/run.go", "sync", "the player reads the record of a run while the run goes on"},
