@@ -16,10 +16,12 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/internal/base/vet"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // Main runs the command line of this process with the given systems, and exits.
@@ -34,7 +36,21 @@ func Main(systems scenarios.Catalog) {
 func interruptible() context.Context {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
+	terminated := make(chan os.Signal, 1)
+	signal.Notify(terminated, syscall.SIGTERM)
+	go exitAfterGrace(terminated)
 	return ctx
+}
+
+// exitAfterGrace ends a command that does not stop after SIGTERM, for example because it waits for a server. Unlike a person
+// with Ctrl-C, a script does not send a second signal.
+func exitAfterGrace(terminated chan os.Signal) {
+	const grace = 10 * time.Second
+	<-terminated
+	signal.Stop(terminated)
+	time.Sleep(grace)
+	fmt.Fprintf(os.Stderr, "orrery: the command has not stopped %v after SIGTERM, so it ends without a result\n", grace)
+	os.Exit(sim.Unknown.ExitCode())
 }
 
 // program is a command line program with its systems. Its name is what people type to
