@@ -5,7 +5,9 @@ package cmd
 import (
 	"fmt"
 	"io"
+	"maps"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -132,6 +134,17 @@ func (pr *proof) scope(s *scenarios.Scenario, o scenarios.Options) [][]string {
 	}
 	section("faults", faults)
 	section("checks", checks)
+	if len(pr.Claims) > 0 {
+		rarest := slices.MinFunc(pr.Claims, func(a, b scenarios.Claim) int { return a.Runs - b.Runs })
+		section("claims", []string{fmt.Sprintf("%d, each tested in at least %s", len(pr.Claims), record.Count(rarest.Runs, "run"))})
+	}
+	var blindSpots []string
+	for _, text := range slices.Sorted(maps.Keys(pr.Untested)) {
+		if pr.Untested[text] == pr.Tested {
+			blindSpots = append(blindSpots, text)
+		}
+	}
+	section("not shown", blindSpots)
 	if pr.Saved != "" {
 		section("saved run", []string{pr.Saved})
 	}

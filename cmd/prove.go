@@ -31,7 +31,8 @@ result says how rare failures must be. By default, 299 runs show with 95% confid
 1% of all seeds fail.
 
 Only runs that could have failed count: their faults had an effect, and a check judged the answers.
-Other seeds are replaced. The result lists the workload, the faults and the checks that it covers.
+Other seeds are replaced. Each claim of the file, such as a step of a user, a query or an assertion, must
+be tested in some run. The result lists the workload, the faults and the checks that it covers.
 
 A proof of your own programs then tests its scenario. A few more runs get known faults: a lost write,
 a request that runs twice, a stale read, and syncs that do nothing. The result says which of them the

@@ -190,7 +190,7 @@ If the seed of a saved failure no longer fails, at least 300 other seeds are tri
 }
 
 func registerStrict(c *cobra.Command, strict *bool) {
-	c.Flags().BoolVar(strict, "strict", false, "fail if a file has warnings, or a fault was skipped or had no effect; "+
+	c.Flags().BoolVar(strict, "strict", false, "fail if a file has warnings or an untested claim, or a fault was skipped or had no effect; "+
 		"a storm may skip half of its actions, and 1 in 50 of the others may have no effect, or half if it is dense")
 }
 

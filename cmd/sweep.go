@@ -175,8 +175,11 @@ func printSummary(c *cobra.Command, s *scenarios.Summary, asJSON bool, took time
 	if s.OK() {
 		return nil
 	}
-	if s.Failed == 0 {
+	if s.Failed == 0 && 2*s.Tested < s.Done {
 		return ended(c, sim.Unknown.ExitCode(), errors.New("most seeds were not tested"))
+	}
+	if s.Failed == 0 {
+		return ended(c, sim.Unknown.ExitCode(), s.CheckTested())
 	}
 	return exit(worstCode(s))
 }
@@ -235,6 +238,7 @@ func writeSummary(out io.Writer, s *scenarios.Summary, took time.Duration) {
 		}
 	}
 	writeNotTested(out, s)
+	writeClaims(out, s)
 	writeReached(out, s)
 	if s.Failed > 0 {
 		fmt.Fprintf(out, "\nfailures (expected: %s)\n", s.Expected)

@@ -10,7 +10,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // neverTested returns the checks that no seed has tested.
@@ -40,4 +42,25 @@ func writeNotTested(out io.Writer, s *scenarios.Summary) {
 		fmt.Fprintf(&b, "  other seeds: %s\n", strings.Join(seeds, " "))
 	}
 	_, _ = io.WriteString(out, b.String()) // the exit code tells the result too
+}
+
+// writeClaims lists the claims that no seed has tested. Assertions that none has reached have a list of their own.
+func writeClaims(out io.Writer, s *scenarios.Summary) {
+	const most = 10
+	list := slices.DeleteFunc(slices.Clone(s.Claims), func(c scenarios.Claim) bool {
+		reached, isAssertion := s.Assertions[c.Name]
+		return c.Chances > 0 || isAssertion && reached == 0
+	})
+	if len(list) == 0 || s.Failed > 0 || s.Expected != sim.OK.String() { // a failure ends a run early
+		return
+	}
+	var b strings.Builder
+	b.WriteString("\nclaims that no seed tested\n")
+	for _, c := range list[:min(len(list), most)] {
+		fmt.Fprintf(&b, "  %s\n    seed %d: %s\n", c.Name, c.Seed, c.Reason)
+	}
+	if len(list) > most {
+		fmt.Fprintf(&b, "  ... and %d more (--json shows all)\n", len(list)-most)
+	}
+	_, _ = io.WriteString(out, escape.Text(b.String())) // the exit code tells the result too
 }

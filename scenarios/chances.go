@@ -38,6 +38,9 @@ func chancesText(n int, chance string) string {
 
 // weigh adds the chances of a check to its result. Without a chance, ok becomes not tested.
 func (r *Run) weigh(c *Check, res *Result, inWorld int) {
+	if c.Required {
+		inWorld -= r.atStart[c.Name]
+	}
 	switch {
 	case res.Chances != nil:
 	case c.Count != nil:

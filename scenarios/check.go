@@ -37,6 +37,9 @@ type Check struct {
 	Chance string
 	// Count returns the number of chances after the run, instead of [sim.Proc.Chance]. It can be nil.
 	Count func(r *Run) int
+	// Required means that a field of the scenario file asks for the check. The field checks cannot leave it out, and
+	// only chances after the start of the clients count. See [Claim].
+	Required bool
 	// Applies reports whether the system, as it is set up, has the feature that the check is about. If not,
 	// reports leave out the untested check, unless the scenario chooses its checks. Nil means always.
 	Applies func(r *Run) bool

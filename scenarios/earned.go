@@ -17,8 +17,8 @@ func (r *Run) earn(rep *Report) {
 	if r.driver != nil { // it judges itself
 		return
 	}
-	missed := r.Faults.Missed()
-	rep.Untested = append(r.blindSpots(rep), missed...)
+	missed, evidence := r.Faults.Missed(), r.evidence(rep)
+	rep.Claims, rep.Untested = evidence.Claims, slices.Concat(r.blindSpots(rep), evidence.BlindSpots, missed)
 	if rep.status != sim.OK {
 		return
 	}
@@ -26,6 +26,13 @@ func (r *Run) earn(rep *Report) {
 	rep.NotTested = why != ""
 	if why != "" {
 		why = "no safety check was tested: " + why
+	}
+	inVain := triedInVain(rep.Claims)
+	if r.cutShort() {
+		inVain = nil
+	}
+	if why != "" && len(inVain) > 0 {
+		why += "; not tested: " + nameClaims(inVain)
 	}
 	if len(missed) > 0 && !r.cutShort() {
 		why, rep.NotTested = missed[0], true
@@ -47,11 +54,19 @@ func (r *Run) earn(rep *Report) {
 	if all, _ := r.Workload.Unread(); all && why == "" {
 		why = "no last read succeeded, so lost data would not show"
 	}
+	if evidence.Unknown != "" {
+		why, rep.NotTested = evidence.Unknown, false
+	}
+	if why == "" {
+		rep.doubt = r.doubt(rep)
+	}
+	if why == "" && len(inVain) > 0 {
+		why, rep.NotTested = "not tested: "+nameClaims(inVain), true
+		rep.partly = len(untested(rep.Claims)) < len(rep.Claims)
+	}
 	if why != "" {
 		rep.status, rep.Status, rep.Reason = sim.Unknown, sim.Unknown.String(), why
-		return
 	}
-	rep.doubt = r.doubt(rep)
 }
 
 func (r *Run) isSafety(res Result) bool { return !r.Scenario.System.check(res.Check).Liveness }

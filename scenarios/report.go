@@ -73,6 +73,9 @@ type Report struct {
 	// Replacement is nil unless Scenario is another file than the one that was asked for.
 	Replacement *Replacement `json:"replacement,omitempty"`
 
+	// Claims are all that the scenario says about its system. Those with 0 chances are untested.
+	Claims []Claim `json:"claims,omitempty"`
+
 	// Blamed is the check whose verdict is the Reason, or "". Node is where the run ended early, or "".
 	Blamed string `json:"-"`
 	Node   string `json:"-"`
@@ -82,6 +85,7 @@ type Report struct {
 	results   []Result // of all checks, also of those that do not apply
 	code      string   // see [Seed.Code]
 	doubt     string   // why a run that is ok does not count for a proof
+	partly    bool     // the run would be ok, had it tested all claims that clients tried
 	status    sim.Status
 	storm     bool // the faults are random
 	dense     bool // they come from a dense storm

@@ -94,6 +94,8 @@ type Run struct {
 	faults   faults.Schedule // the scenario's, the storm's and those of the options
 	served   []Served
 	identity runIdentity // once it has been judged
+
+	atStart map[string]int // the chances when the first client connected; nil before
 }
 
 // NewRun prepares a run. The caller must close it.

@@ -245,6 +245,16 @@ func (s *Scenario) defaultChecks() []string {
 	return slices.DeleteFunc(s.System.CheckNames(), func(name string) bool { return s.checkCheck(name) != nil })
 }
 
+// addRequiredChecks adds the checks that other fields of the file ask for, so that the field checks drops none in silence.
+func (s *Scenario) addRequiredChecks() {
+	for _, name := range s.System.CheckNames() {
+		required := s.System.check(name).Required || name == objectives.Name && len(s.Objectives) > 0
+		if required && !contains(s.Checks, name) {
+			s.Checks = append(s.Checks, name)
+		}
+	}
+}
+
 // joined returns all problems as one error, each with its field.
 func joined(problems []problem) error {
 	var errs []error

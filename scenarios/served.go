@@ -28,6 +28,7 @@ type attributed struct {
 
 func (r *Run) connect(p *sim.Proc) workload.Session {
 	s := r.Scenario.System.Connect(r.Cluster, p)
+	r.noteStart()
 	if each, ok := s.(workload.Spread); ok {
 		return spread{each, r}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -21,11 +22,14 @@ func (s *Scenario) isStorm() bool {
 	return s.Storm != nil || slices.ContainsFunc(s.Faults, faults.Fault.Picks)
 }
 
-// Strict returns an error if the scenario file has warnings, or if a fault had no effect. A storm may
-// have one such action in 50, a dense one half, and each may skip half of its actions.
+// Strict returns an error if the scenario file has warnings, if a [Claim] is untested, or if a fault had no effect.
+// A storm may have one such action in 50, a dense one half, and each may skip half of its actions.
 func (r *Report) Strict() error {
 	if len(r.Warnings) > 0 {
 		return strictWarnings(r.Warnings)
+	}
+	if list := untested(r.Claims); len(list) > 0 && !isFailure(r.status) { // a failure ends the run early
+		return fmt.Errorf("--strict: the run did not test %s", nameClaims(list))
 	}
 	if len(r.Skipped) > 0 {
 		if err := strictSkipped(r.storm, len(r.Skipped), r.Actions, r.Skipped[0]); err != nil {
@@ -45,6 +49,9 @@ func (s *Summary) Strict() error {
 	}
 	if err := s.checkRefusals(); err != nil {
 		return err
+	}
+	if list := untested(s.Claims); len(list) > 0 && s.Expected == sim.OK.String() {
+		return fmt.Errorf("--strict: no seed tested %s", nameClaims(list))
 	}
 	if err := strictSkipped(s.storm, s.Skipped, s.Actions, s.OneSkipped); err != nil {
 		return err

@@ -70,6 +70,8 @@ type Seed struct {
 	UntestedChecks []string   `json:"untested_checks,omitempty"`
 	Covers         []Coverage `json:"covers,omitempty"` // in a proof
 
+	Claims []Claim `json:"claims,omitempty"` // as in the report
+
 	Refusals map[string]Refusals `json:"refusals,omitempty"` // in a proof, by error
 
 	Assertions map[string]int `json:"assertions,omitempty"` // as in the report
@@ -107,6 +109,8 @@ type Summary struct {
 	NotTested      []Seed         `json:"not_tested,omitempty"`      // the lowest of the others
 	UntestedChecks map[string]int `json:"untested_checks,omitempty"` // number of tested seeds that gave a check no chance
 	Covers         []Coverage     `json:"covers,omitempty"`          // in a proof
+
+	Claims []Claim `json:"claims,omitempty"` // of all seeds together, by name; in a proof, only runs that count give chances
 
 	Assertions map[string]int `json:"assertions,omitempty"` // how often all seeds reached each; 0 is never
 	Breached   []BreachedRule `json:"breached,omitempty"`   // in runs in which no check failed
@@ -421,6 +425,8 @@ func (s *Summary) add(r Seed) {
 	r.Code = ""
 	s.addTested(r)
 	s.addReached(r)
+	s.addClaims(r)
+	r.Claims = nil
 	s.Events += r.Events
 	s.Outcomes[r.Outcome]++
 	s.Actions += r.Actions
@@ -450,7 +456,7 @@ func (s *Summary) add(r Seed) {
 	}
 }
 
-// OK reports whether no seed failed, and at least half were tested.
+// OK reports whether no seed failed, and the sweep has tested enough: see [Summary.CheckTested].
 func (s *Summary) OK() bool { return s.Failed == 0 && s.CheckTested() == nil }
 
 // Command returns the command that repeats a seed of the sweep.

@@ -94,6 +94,8 @@ type System struct {
 	// Measure returns the system's own measures of a finished run, always with the same
 	// names in the same order. It can be nil.
 	Measure func(r *Run) []Measure
+	// Evidence returns the claims of the scenario file with their chances, after a run. It can be nil.
+	Evidence func(r *Run) Evidence
 	// Picture returns the state of the system now, in the shapes that players draw, the most telling first. All calls of a
 	// run must return the same kinds in the same order. It can mark what the story follows, and must not change anything.
 	// Only players call it, at any moment, also before the servers have started. It can be nil.

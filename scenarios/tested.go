@@ -7,10 +7,15 @@ import (
 	"slices"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // NotTested is the outcome of a seed whose checks had no chance to fail. It neither passes nor fails.
 const NotTested = "not tested"
+
+// PartlyTested is the outcome of a seed that has tested some claims, and tried others in vain. Alone, such a run is not ok.
+// In a sweep it counts as tested, because other seeds can test the rest.
+const PartlyTested = "partly tested"
 
 // Coverage says how well the runs of a proof have tested one check.
 type Coverage struct {
@@ -22,8 +27,13 @@ type Coverage struct {
 // weigh adds to the result of a seed what its run has tested.
 func (s Sweep) weigh(r *Seed, report *Report) {
 	why := ""
+	r.Claims = report.Claims
+	partly := report.partly && report.Expected == sim.OK.String()
+	if partly {
+		r.Outcome, r.Failed, r.Reason, r.Command, r.Kind = PartlyTested, false, "", "", ""
+	}
 	switch {
-	case report.NotTested && !report.AsExpected():
+	case report.NotTested && !report.AsExpected() && !partly:
 		why = report.Reason
 	case s.Proof && !r.Failed:
 		why = report.doubt
@@ -32,6 +42,7 @@ func (s Sweep) weigh(r *Seed, report *Report) {
 		r.Outcome, r.Failed, r.Reason, r.Command, r.Kind = NotTested, false, why, report.Command, ""
 		if s.Proof { // another run takes its place
 			r.Actions, r.Idle, r.Skipped, r.Untested = 0, nil, nil, nil
+			r.Claims = untested(r.Claims)
 		}
 		return
 	}
@@ -50,6 +61,7 @@ func (s Sweep) weigh(r *Seed, report *Report) {
 // addTested adds what a seed has tested.
 func (s *Summary) addTested(r Seed) {
 	if r.Outcome == NotTested {
+		r.Claims = nil // the summary has their sums
 		s.NotTested = append(s.NotTested, r)
 		slices.SortFunc(s.NotTested, func(a, b Seed) int { return cmp.Compare(a.Seed, b.Seed) })
 		s.NotTested = s.NotTested[:min(len(s.NotTested), keptFailures)]
@@ -73,15 +85,17 @@ func (s *Summary) addTested(r Seed) {
 	}
 }
 
-// CheckTested returns an error if most seeds were not tested.
+// CheckTested returns an error if most seeds were not tested, or if clients tried to test a claim and no seed did.
 func (s *Summary) CheckTested() error {
-	untested := s.Outcomes[NotTested]
-	if 2*untested <= s.Done || len(s.NotTested) == 0 {
-		return nil
+	if n := s.Outcomes[NotTested]; 2*n > s.Done && len(s.NotTested) > 0 {
+		first := s.NotTested[0]
+		return fmt.Errorf("%d of %d seeds were not tested, such as seed %d: %s\nreproduce: %s",
+			n, s.Done, first.Seed, first.Reason, first.Command)
 	}
-	first := s.NotTested[0]
-	return fmt.Errorf("%d of %d seeds were not tested, such as seed %d: %s\nreproduce: %s",
-		untested, s.Done, first.Seed, first.Reason, first.Command)
+	if inVain := triedInVain(s.Claims); len(inVain) > 0 && s.Outcomes[PartlyTested]+s.Outcomes[NotTested] > 0 {
+		return fmt.Errorf("no seed tested %s", nameClaims(inVain))
+	}
+	return nil
 }
 
 // replace adds a seed to a proof for one that was not tested. It gives up if fewer than one seed in ten is tested.

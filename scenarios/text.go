@@ -144,6 +144,7 @@ func (r *Report) writeTimeline(b *strings.Builder) {
 func (r *Report) writeChecks(b *strings.Builder) {
 	b.WriteString("\nchecks\n")
 	r.writeVerdicts(b)
+	r.writeClaims(b)
 	for _, c := range r.Checks {
 		if c.Verdict == checker.OK || c.Verdict == checker.NotTested {
 			continue

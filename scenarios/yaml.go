@@ -205,9 +205,8 @@ func (r *reader) scenario(n *yaml.Node) *Scenario {
 		}
 		if r.places["checks"] == nil {
 			s.Checks = s.defaultChecks()
-		} else if len(s.Objectives) > 0 && !contains(s.Checks, objectives.Name) {
-			s.Checks = append(s.Checks, objectives.Name)
 		}
+		s.addRequiredChecks()
 	}
 	r.fixWorld(s)
 	return s

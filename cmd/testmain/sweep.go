@@ -20,10 +20,11 @@ import (
 )
 
 // Sweep runs the seeds of a scenario as a test, up to the first failure unless s.Stop says otherwise. A failure is reported with its
-// story. The test also fails if most seeds were not tested, and with s.Proof unless enough were.
+// story. The test also fails if most seeds were not tested, and with s.Proof unless enough were. A proof must also pass
+// [scenarios.Summary.Strict], so it needs each claim of the file tested in some seed.
 //
-// Four flags of package simtest apply. -sim.seed and -sim.seeds replace the seeds. -sim.shrink reduces the failure, and saves it
-// in testdata/fail. -sim.play opens it in the player, or else the first seed.
+// Five flags of package simtest apply. -sim.seed and -sim.seeds replace the seeds. -sim.strict makes any sweep that strict.
+// -sim.shrink reduces the failure, and saves it in testdata/fail. -sim.play opens it in the player, or else the first seed.
 func Sweep(t *testing.T, s scenarios.Sweep) *scenarios.Summary {
 	t.Helper()
 	if err := seedsOfFlags(&s); err != nil {
@@ -43,6 +44,11 @@ func Sweep(t *testing.T, s scenarios.Sweep) *scenarios.Summary {
 		t.Error(failure(t, s, sum.Failures[0]))
 	} else if err := tested(s, sum); err != nil {
 		t.Error(err)
+	}
+	for _, c := range sum.Claims {
+		if c.Chances == 0 && sum.Failed == 0 {
+			t.Logf("no seed tested %s: %s", c.Name, c.Reason)
+		}
 	}
 	if *testflags.Shrink && sum.Failed > 0 {
 		t.Log(saveSmallest(t.Context(), s.Scenario, o))
@@ -71,7 +77,10 @@ func tested(s scenarios.Sweep, sum *scenarios.Summary) error {
 	if wanted := s.To - s.From + 1; s.Proof && uint64(sum.Tested) < wanted {
 		return errors.Join(fmt.Errorf("the proof needs %d tested seeds, and has %d of %d", wanted, sum.Tested, sum.Done), sum.CheckTested())
 	} else if s.Proof {
-		return nil
+		return sum.Strict()
+	}
+	if *testflags.Strict {
+		return errors.Join(sum.CheckTested(), sum.Strict())
 	}
 	return sum.CheckTested()
 }

@@ -124,7 +124,7 @@ func (x *requestPlant) send(p *sim.Proc, client *HTTP, r filled, timeout time.Du
 
 // replay returns the answer that the same request has got before, for some of those whose answer has changed.
 func (x *requestPlant) replay(p *sim.Proc, r filled, answer response) response {
-	if answer.status/100 != 2 && answer.status != notFound {
+	if answer.status/100 != 2 && answer.status != http.StatusNotFound {
 		return answer
 	}
 	same := fmt.Sprint(fill(r.target, r.values, inURL), " ", fill(fmt.Sprint(r.headers, r.body), r.values, verbatim))

@@ -14,7 +14,7 @@ import (
 
 // defaults returns the rules of all programs.
 func defaults() scenarios.Defaults {
-	return scenarios.Defaults{Fields: defaultDate, Scenario: defaultStalls, Placed: startStalls, Saved: []string{stalls.Knob}}
+	return scenarios.Defaults{Fields: defaultDate, Scenario: defaultStalls, Placed: placed, Saved: []string{stalls.Knob}}
 }
 
 // defaultDate is recent, because programs count from epochs of their own. In the year 2000, the IDs of nsqd are negative.
@@ -40,6 +40,12 @@ func defaultStalls(s *scenarios.Scenario) scenarios.Values {
 		return scenarios.Values{stalls.Knob: stalls.Off}
 	}
 	return scenarios.Values{}
+}
+
+// placed runs after the servers and the clients of a run have been added.
+func placed(r *scenarios.Run) {
+	r.Cluster.State().(*state).scenario = r.Scenario
+	startStalls(r)
 }
 
 // startStalls lets the servers stall until the faults end, so that the check progress judges the recovery without stalls.

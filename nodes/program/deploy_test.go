@@ -13,13 +13,17 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-// buildStoreOnce saves the time of the go command, which is more than that of most runs here.
-func buildStoreOnce() {
+// buildOnce saves the time of the go command, which is more than that of most runs here.
+func buildOnce() {
 	build := deploy.BuildFolder
 	store := sync.OnceValues(func() (*wasm.Program, error) { return build("./testdata/store", nil) })
+	puppet := sync.OnceValues(func() (*wasm.Program, error) { return build("./testdata/puppet", nil) })
 	deploy.BuildFolder = func(path string, tags []string) (*wasm.Program, error) {
-		if path == "./testdata/store" && tags == nil {
+		switch {
+		case path == "./testdata/store" && tags == nil:
 			return store()
+		case strings.HasSuffix(path, "puppet"):
+			return puppet()
 		}
 		return build(path, tags)
 	}

@@ -45,6 +45,7 @@
 //	http:
 //	  headers: {Authorization: Bearer test}               # of all operations; each can have its own
 //	  read: {request: "GET :8080/count/{key}", value: sums.0.total}
+//	  dequeue: {request: "POST :8080/pop", none: empty}   # this answer means that there is no value
 //
 // The field users replaces http with sequences of requests, and stubs stands in for outside APIs.
 // docs/guides/http-apis.md explains them.

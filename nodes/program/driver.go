@@ -28,8 +28,10 @@ type driver struct {
 
 var transactional = []string{"transactions", "comments"}
 
+var clientFields = slices.Concat(deploy.ProgramFields, []string{"ready-within", "isolation"})
+
 func (r *parser) readDriver(n *yaml.Node, s *scenarios.System) {
-	fields := r.Fields(n, "client", slices.Concat(deploy.ProgramFields, []string{"ready-within", "isolation"})...)
+	fields := r.Fields(n, "client", clientFields...)
 	if n.Kind != yaml.MappingNode {
 		return
 	}
@@ -67,7 +69,7 @@ func (r *parser) readIsolation(n *yaml.Node, s *scenarios.System) {
 	}
 	s.Workloads = transactional
 	s.Checks = append(s.Checks, scenarios.Check{
-		Name: "isolation", Claim: "transactions have the isolation level " + n.Value, AllOperations: true,
+		Name: "isolation", Claim: "transactions have the isolation level " + n.Value, AllOperations: true, Required: true,
 		Judge: func(run *scenarios.Run) scenarios.Result { return scenarios.JudgeIsolation(run, n.Value) },
 	})
 }
@@ -103,7 +105,7 @@ func (d *driver) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
 		p.Fail("program", "the client program on %s is not ready after %v%s. About %s: %s",
 			n.Name(), d.readyWithin, own.pipe.lastLines(), server, all.Situation(server))
 	}
-	own.wasReady = true
+	own.wasReady, all.ready = true, true
 	return &driven{driver: d, all: all, pipe: own.pipe}
 }
 

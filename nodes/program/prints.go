@@ -38,13 +38,20 @@ func (r *parser) readPrints(n *yaml.Node) {
 	}
 }
 
+func (p printed) claim() string {
+	if p.never {
+		return `no line has "` + p.text + `"`
+	}
+	return `a line has "` + p.text + `"`
+}
+
 // watch declares the assertion, and checks it with each line of a server.
 func (p printed) watch(w *sim.World) {
 	var a *sim.Assertion
 	if p.never {
-		a = w.Always(`no line has "` + p.text + `"`)
+		a = w.Always(p.claim())
 	} else {
-		a = w.Sometimes(`a line has "` + p.text + `"`)
+		a = w.Sometimes(p.claim())
 	}
 	w.OnMoment(func(n *sim.Node, verb, line string) {
 		if verb == "log" && !n.Client() {

@@ -11,14 +11,19 @@ import (
 	"github.com/orrery-sim/orrery/sim"
 )
 
-func printsOf(t *testing.T, text string) *parser {
+func yamlOf(t *testing.T, text string) *yaml.Node {
 	t.Helper()
 	var file yaml.Node
 	if err := yaml.Unmarshal([]byte(text), &file); err != nil {
 		t.Fatal(err)
 	}
+	return file.Content[0]
+}
+
+func printsOf(t *testing.T, text string) *parser {
+	t.Helper()
 	r := &parser{deployment: &deployment{}}
-	r.readPrints(file.Content[0])
+	r.readPrints(yamlOf(t, text))
 	return r
 }
 

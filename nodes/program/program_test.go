@@ -19,7 +19,7 @@ import (
 // TestMain runs few seeds by default, because programs are slower than code for the simulation.
 func TestMain(m *testing.M) {
 	flag.Set("sim.seeds", strconv.Itoa(effort.Of(2, 10)))
-	buildStoreOnce()
+	buildOnce()
 	os.Exit(m.Run())
 }
 

@@ -25,7 +25,8 @@ type request struct {
 	target  string // the port and the path, such as :8080/kv/{key}
 	body    string
 	headers []pair
-	value   string // the JSON path of the value in the answer; "" is the whole answer
+	value   string   // the JSON path of the value in the answer; "" is the whole answer
+	none    []string // answers or values that mean: there is no value
 }
 
 // pair is an entry of a mapping in the file.
@@ -170,18 +171,4 @@ func (r *request) send(p *sim.Proc, client *HTTP, server string, values map[stri
 		return client.plant.send(p, client, filled{r, values, out}, timeout)
 	}
 	return client.exchange(p, out, timeout)
-}
-
-// lookUp returns the part of a JSON text at a path such as items.0.id.
-func lookUp(body, path string) (part gjson.Result, found bool) {
-	part = gjson.Get(body, path)
-	return part, part.Exists() && gjson.Valid(body)
-}
-
-// textOf returns a JSON value as files write it: a text has no quotes, and numbers keep all their digits.
-func textOf(part gjson.Result) string {
-	if part.Type == gjson.String {
-		return part.Str
-	}
-	return part.Raw
 }

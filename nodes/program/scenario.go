@@ -173,6 +173,9 @@ func (r *parser) readHTTP(n *yaml.Node, s *scenarios.System) {
 			headers = r.headers(value)
 		default:
 			r.http[key.Value] = r.readOperation(value)
+			if r.http[key.Value].none != nil && key.Value != "read" && key.Value != "dequeue" {
+				r.fail(value, "none: it only applies to the operations read and dequeue")
+			}
 		}
 	}
 	for _, name := range r.operations() {
@@ -190,12 +193,14 @@ func (r *parser) readHTTP(n *yaml.Node, s *scenarios.System) {
 	}
 }
 
+var operationFields = []string{"request", "headers", "value", "none"}
+
 // readOperation reads the request for an operation: a line, or a mapping with more.
 func (r *parser) readOperation(n *yaml.Node) *request {
 	if n.Kind != yaml.MappingNode {
 		return r.request(n, n.Value)
 	}
-	fields := r.Fields(n, "an operation", "request", "headers", "value")
+	fields := r.Fields(n, "an operation", operationFields...)
 	if fields["request"] == nil {
 		r.fail(n, `field "request" is missing, such as GET :8080/kv/{key}`)
 		return &request{}
@@ -206,6 +211,14 @@ func (r *parser) readOperation(n *yaml.Node) *request {
 	}
 	if path := fields["value"]; path != nil {
 		request.value = r.text(path, "value", "a JSON path, such as order.total")
+	}
+	if none := fields["none"]; none != nil {
+		for _, item := range alternatives(none) {
+			if item.Kind != yaml.ScalarNode {
+				r.fail(item, `none: expected a text or a list of texts, in quotes if one begins with a brace, such as ["", "{}"]`)
+			}
+			request.none = append(request.none, item.Value)
+		}
 	}
 	return request
 }

@@ -7,11 +7,13 @@ import (
 	"io"
 	"math"
 	"net/http"
+	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
@@ -29,7 +31,14 @@ type route struct {
 
 	idempotencyKey string // the header by which the API recognizes a call that it has carried out, or ""
 	atMost         int    // successful calls for each path; 0 is no limit
-	per            string // the JSON path of a value in the request that counts as a part of its path, or ""
+	per            string // a JSON path or a parameter of the request, whose value counts as a part of its path; or ""
+}
+
+// claim returns the name under which the chances of the stub count.
+func (x *route) claim() string { return "the stub " + x.name }
+
+func (x *route) matches(request *http.Request) bool {
+	return x.method == request.Method && x.path.MatchString(request.URL.Path)
 }
 
 type stubAnswer struct {
@@ -69,7 +78,7 @@ func (r *parser) readStubs(n *yaml.Node, s *scenarios.System) {
 	}
 	if slices.ContainsFunc(r.routes, func(x *route) bool { return x.atMost > 0 }) {
 		s.Checks = append(s.Checks, scenarios.Check{
-			Name: stubCalls, Claim: "no stub carries out a call more often than at-most allows", Chance: "call",
+			Name: stubCalls, Claim: "no stub carries out a call more often than at-most allows", Chance: "successful call", Required: true,
 		})
 	}
 	s.Measure = r.countCalls
@@ -86,10 +95,12 @@ func pathPattern(path string) *regexp.Regexp {
 	return regexp.MustCompile("^" + strings.Join(literals, "([^/]+)") + "$")
 }
 
+var stubFields = []string{"answer", "delay", "idempotency-key", "at-most", "per"}
+
 func (r *parser) readRoute(x *route, n *yaml.Node) {
 	fields := map[string]*yaml.Node{"answer": n}
 	if n.Kind == yaml.MappingNode {
-		fields = r.Fields(n, "a stub", "answer", "delay", "idempotency-key", "at-most", "per")
+		fields = r.Fields(n, "a stub", stubFields...)
 	}
 	x.answers = []stubAnswer{{status: http.StatusOK}}
 	if list := fields["answer"]; list != nil {
@@ -127,10 +138,12 @@ func (r *parser) readRoute(x *route, n *yaml.Node) {
 
 // stubState is what the stubs of a run remember. It survives their crashes, as the database of an API would.
 type stubState struct {
-	calls   map[*route]int
-	done    map[stubKey][]scenarios.Earlier // by path: the calls that have succeeded
-	answers map[stubKey]stubAnswer          // by idempotency key
-	unique  int
+	calls    map[*route]int
+	done     map[stubKey][]scenarios.Earlier // by path: the calls that have succeeded
+	answers  map[stubKey]stubAnswer          // by idempotency key
+	hiddenBy map[*route]*route               // an earlier stub that has taken one of its calls
+	queries  map[stubKey]string              // by path: of the first call that has succeeded
+	unique   int
 }
 
 type stubKey struct {
@@ -140,7 +153,10 @@ type stubKey struct {
 
 // placeStubs adds a node for each host. Storms leave these alone, and faults can name them.
 func (d *deployment) placeStubs(c *scenarios.Cluster) *stubState {
-	s := &stubState{calls: map[*route]int{}, done: map[stubKey][]scenarios.Earlier{}, answers: map[stubKey]stubAnswer{}}
+	s := &stubState{
+		calls: map[*route]int{}, done: map[stubKey][]scenarios.Earlier{}, answers: map[stubKey]stubAnswer{},
+		hiddenBy: map[*route]*route{}, queries: map[stubKey]string{},
+	}
 	for i, first := range d.routes {
 		if slices.ContainsFunc(d.routes[:i], func(x *route) bool { return x.host == first.host }) {
 			continue
@@ -184,10 +200,15 @@ func (s *stubState) serve(p *sim.Proc, stream *Stream, routes []*route) {
 		if err != nil {
 			return
 		}
-		i := slices.IndexFunc(routes, func(x *route) bool { return x.method == request.Method && x.path.MatchString(request.URL.Path) })
+		i := slices.IndexFunc(routes, func(x *route) bool { return x.matches(request) })
 		if i < 0 {
 			p.World().GiveUp("the field stubs has no answer for %s %s%s", request.Method, p.Node().Name(), clip(request.URL.EscapedPath()))
 			return
+		}
+		for _, later := range routes[i+1:] {
+			if later.matches(request) {
+				s.hiddenBy[later] = routes[i]
+			}
 		}
 		answer := s.call(p, routes[i], request, string(body))
 		p.Sleep(routes[i].delay.Sample(p.Rand("stubs")))
@@ -201,10 +222,11 @@ func (s *stubState) serve(p *sim.Proc, stream *Stream, routes []*route) {
 func (s *stubState) call(p *sim.Proc, x *route, request *http.Request, body string) stubAnswer {
 	s.calls[x]++
 	key := stubKey{x, request.Header.Get(x.idempotencyKey)}
-	if x.atMost > 0 {
-		p.Chance(stubCalls)
+	if x.atMost == 0 {
+		p.Chance(x.claim())
 	}
 	if answer, repeats := s.answers[key]; repeats {
+		x.countSuccess(p)
 		return answer
 	}
 	s.unique++
@@ -219,28 +241,68 @@ func (s *stubState) call(p *sim.Proc, x *route, request *http.Request, body stri
 	if key.text != "" {
 		s.answers[key] = answer
 	}
+	x.countSuccess(p)
 	if x.atMost > 0 {
 		s.limit(p, x, request, body)
 	}
 	return answer
 }
 
-// limit counts a successful call, and fails if there are too many like it.
+// countSuccess counts a chance of at-most. A call that the stub refuses cannot break it.
+func (x *route) countSuccess(p *sim.Proc) {
+	if x.atMost > 0 {
+		p.Chance(stubCalls)
+		p.Chance(x.claim())
+	}
+}
+
+// limit counts a successful call, and fails if there are too many like it. The query is no part of the path, since a retry
+// can have another one.
 func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body string) {
-	what := request.Method + " " + request.URL.RequestURI()
+	what := request.Method + " " + (&url.URL{Path: request.URL.Path}).EscapedPath()
+	key := stubKey{x, what}
 	if x.per != "" {
-		part, found := lookUp(body, x.per)
+		value, found := x.perValue(request, body)
 		if !found {
 			p.World().GiveUp("the stub %s counts calls per %s, which the request %q lacks", x.name, x.per, clip(body))
 			return
 		}
-		what += " with " + x.per + " " + textOf(part)
+		what += " with " + x.per + " " + textOf(value)
+		key.text += " " + canonical(asNumber(value))
 	}
-	key := stubKey{x, what}
+	if len(s.done[key]) == 0 {
+		s.queries[key] = request.URL.RawQuery
+	}
+	hint := ""
+	if x.per == "" && s.queries[key] != request.URL.RawQuery {
+		hint = ". The queries differ: if a parameter tells calls apart, name it in the field per"
+	}
 	s.done[key] = append(s.done[key], scenarios.Now(p, "carries out "+clip(what)))
 	if calls := s.done[key]; len(calls) > x.atMost {
-		p.Fail(stubCalls, "%s has carried out %s %d times, first at %s", x.host, clip(what), len(calls), calls[0])
+		p.Fail(stubCalls, "%s has carried out %s %d times, first at %s%s", x.host, clip(what), len(calls), calls[0], hint)
 	}
+}
+
+// perValue returns the value that the field per names: in a body with JSON, in the query, or in a body with a form.
+func (x *route) perValue(request *http.Request, body string) (gjson.Result, bool) {
+	if part, found := lookUp(body, x.per); found {
+		return part, true
+	}
+	form, _ := url.ParseQuery(body) // it returns the parameters that it can read
+	for _, parameters := range []url.Values{request.URL.Query(), form} {
+		if parameters.Has(x.per) {
+			return gjson.Result{Type: gjson.String, Str: parameters.Get(x.per)}, true
+		}
+	}
+	return gjson.Result{}, false
+}
+
+// asNumber turns the text "17" into the number 17, which names the same order. A text such as "1e3" stays a name of its own.
+func asNumber(value gjson.Result) gjson.Result {
+	if number, ok := plainNumber(value.Str); ok && value.Type == gjson.String && number == value.Str {
+		return gjson.Parse(number)
+	}
+	return value
 }
 
 // response returns the answer as HTTP.

@@ -2,16 +2,13 @@ package program
 
 import (
 	"embed"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/nodes/program/draft"
 	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
@@ -44,7 +41,7 @@ func base() *scenarios.System {
 		Defaults: defaults(),
 		Knobs:    []scenarios.Knob{randomStalls},
 		Checks: []scenarios.Check{{Name: "program", Claim: "no program fails or hangs, except by a fault",
-			Liveness: true, Chance: "start of a program", Count: countStarts}},
+			Liveness: true, Chance: "start of a program", Count: countStarts, Judge: judgeServers}},
 	}
 }
 
@@ -76,10 +73,15 @@ type deployment struct {
 // state is what the clients of a run share.
 type state struct {
 	*deploy.Running
+	*maelstrom.Network // or nil
 	monitor
-	ready   bool
-	stubs   *stubState
-	clients map[string]*client // that run a program
+
+	deployment *deployment
+	scenario   *scenarios.Scenario // with the workload and the times of this run
+	tallies    tallies
+	ready      bool
+	stubs      *stubState
+	clients    map[string]*client // that run a program
 }
 
 // describe returns the system of a program.
@@ -91,7 +93,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 	if len(s.Workloads) > 0 {
 		d.Workload.Kind = s.Workloads[0]
 	}
-	s.Memory, s.Controls = r.mostMemory, r.controls
+	s.Memory, s.Controls, s.Evidence = r.mostMemory, r.controls, r.evidence
 	switch s.Place = r.place; {
 	case r.maelstrom != nil:
 		d.Workload = r.maelstrom.Spec(s.Nodes)
@@ -108,27 +110,25 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 }
 
 func (d *deployment) place(c *scenarios.Cluster) {
-	all := &state{clients: map[string]*client{}}
-	c.SetState(all)
+	all := &state{deployment: d, tallies: tallies{}, clients: map[string]*client{}}
 	for _, p := range d.prints {
 		p.watch(c.World())
 	}
 	if !d.allowsPanics {
 		watchPanics(c.World())
 	}
-	var network *maelstrom.Network
 	if d.maelstrom != nil {
-		network = d.maelstrom.Start(c)
+		all.Network = d.maelstrom.Start(c)
 	}
-	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = network })
+	c.SetState(all)
+	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = all.Network })
+	all.IsReady = func() bool { return all.ready }
 	all.stubs = d.placeStubs(c)
 	all.placeMonitor(c, d.scrapes)
 	if d.driver != nil {
 		all.Code(d.driver.Kind, false)
 	}
 }
-
-const notFound = 404
 
 // mostMemory returns the bytes that all programs of a run can take.
 func (d *deployment) mostMemory(s *scenarios.Scenario) (sum int64) {
@@ -145,33 +145,36 @@ func (d *deployment) mostMemory(s *scenarios.Scenario) (sum int64) {
 	return sum
 }
 
-// session is a client that sends each operation to one server. It turns to the next one after a failure.
-type session struct {
-	*deployment
-	client  HTTP
-	running *deploy.Running
-	at      int
-	asked   string
-}
-
-func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
-	var requests []*request
-	for _, name := range d.operations() {
-		requests = append(requests, d.http[name])
-	}
-	d.awaitReady(c, p, requests)
-	// Clients begin with different servers.
-	return &session{deployment: d, running: c.State().(*state).Running, at: slices.Index(c.World().Nodes(), p.Node())}
-}
-
 // destination is a server that must be ready, and a request to it.
 type destination struct {
 	server string
 	*request
 }
 
-// destinations returns each server that gets one of some requests, with the first of these. The field ready replaces them.
-func (d *deployment) destinations(running *deploy.Running, requests []*request) (list []destination) {
+// requests returns all requests of the fields http and users.
+func (d *deployment) requests() (list []*request) {
+	for _, name := range d.operations() {
+		list = append(list, d.http[name])
+	}
+	for _, j := range d.users {
+		for _, s := range j.steps {
+			list = append(list, s.request)
+		}
+	}
+	return list
+}
+
+// destinationNames returns the servers for which the clients have waited.
+func (d *deployment) destinationNames(all *state) (names []string) {
+	for _, x := range d.destinations(all.Running) {
+		names = append(names, x.server)
+	}
+	return names
+}
+
+// destinations returns each server that gets a request, with the first of these. The field ready replaces them.
+func (d *deployment) destinations(running *deploy.Running) (list []destination) {
+	requests := d.requests()
 	if d.ready != nil {
 		requests = []*request{d.ready}
 	}
@@ -186,7 +189,7 @@ func (d *deployment) destinations(running *deploy.Running, requests []*request) 
 }
 
 // awaitReady waits until all servers that get the requests were ready once.
-func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc, requests []*request) {
+func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc) {
 	const (
 		every    = 50 * time.Millisecond
 		patience = 30 * time.Second
@@ -210,7 +213,7 @@ func (d *deployment) awaitReady(c *scenarios.Cluster, p *sim.Proc, requests []*r
 		}
 		return err == nil && status/100 == 2
 	}
-	destinations := d.destinations(all.Running, requests)
+	destinations := d.destinations(all.Running)
 	for start := p.Elapsed(); !all.ready; p.Sleep(every) {
 		i := slices.IndexFunc(destinations, func(x destination) bool { return !isReady(x) })
 		if all.ready = all.ready || i < 0; !all.ready && p.Elapsed()-start > patience {
@@ -228,72 +231,4 @@ func (d *deployment) operations() []string {
 	}
 	slices.Sort(names)
 	return names
-}
-
-// Server returns the server that got the last request.
-func (s *session) Server() string { return s.asked }
-
-// Do implements workload.Session.
-func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
-	r := s.http[op.Name]
-	servers := r.servers(s.running)
-	s.asked = servers[s.at%len(servers)]
-	status, body, err := r.send(p, &s.client, s.asked, map[string]string{"key": op.Key, "value": op.Input.String()}, timeout)
-	reads := op.Name == "read" || op.Name == "get"
-	switch {
-	case err == nil && status/100 == 2:
-		return s.answer(p, op.Name, body), checker.OutcomeOK
-	case err == nil && status == notFound && (reads || op.Name == "dequeue"):
-		return checker.Nil, checker.OutcomeOK
-	}
-	if p.SetErr(err); err == nil {
-		p.SetErr(fmt.Errorf("HTTP status %d", status))
-	}
-	s.at++
-	if reads || errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status) {
-		return checker.Nil, checker.OutcomeFailed
-	}
-	return checker.Nil, checker.OutcomeUnknown
-}
-
-// answer returns the output of an operation that succeeded. The other operations have none. An answer that it cannot read
-// ends the run, because a misread value would look like a bug of the server, or hide one.
-func (s *session) answer(p *sim.Proc, operation, body string) checker.Value {
-	body = strings.TrimSpace(body)
-	if body == "" || !slices.Contains([]string{"read", "add-and-get", "dequeue"}, operation) {
-		return checker.Nil
-	}
-	r := s.http[operation]
-	if r.value != "" {
-		part, found := lookUp(body, r.value)
-		if !found {
-			p.World().GiveUp("%s answered %s with %q, which has no JSON value at %s", s.asked, operation, clip(body), r.value)
-		}
-		return valueAt(part)
-	}
-	if whole := gjson.Parse(body); whole.IsObject() && gjson.Valid(body) {
-		path := "FIELD"
-		whole.ForEach(func(key, _ gjson.Result) bool { path = key.Str; return false })
-		p.World().GiveUp(`%s answered %s with the object %s: name the field with the value, as in %s: {request: "%s %s", value: %s}`,
-			s.asked, operation, clip(strings.Join(strings.Fields(body), " ")), operation, r.method, r.kind+r.target, path)
-	}
-	if v, err := checker.ParseValue(body); err == nil {
-		return v
-	}
-	return checker.String(body)
-}
-
-// valueAt converts a part of a JSON answer.
-func valueAt(part gjson.Result) checker.Value {
-	switch {
-	case part.IsArray():
-		var list []checker.Value
-		for _, item := range part.Array() {
-			list = append(list, valueAt(item))
-		}
-		return checker.List(list...)
-	case part.Type == gjson.Null:
-		return checker.Nil
-	}
-	return valueOf(textOf(part))
 }

@@ -3,6 +3,7 @@ package program
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -59,7 +60,7 @@ func (r *parser) readUsers(n *yaml.Node, s *scenarios.System) {
 	}}}
 	if expects {
 		s.Checks = append(s.Checks, scenarios.Check{
-			Name: expected, Claim: "answers are as the users expect, unless they are errors of the server", Chance: "answer",
+			Name: expected, Claim: "answers are as the users expect, unless they are errors of the server", Chance: "answer", Required: true,
 		})
 	}
 	s.Connect = r.connectUser
@@ -167,13 +168,7 @@ type user struct {
 }
 
 func (d *deployment) connectUser(c *scenarios.Cluster, p *sim.Proc) workload.Session {
-	var requests []*request
-	for _, j := range d.users {
-		for _, s := range j.steps {
-			requests = append(requests, s.request)
-		}
-	}
-	d.awaitReady(c, p, requests)
+	d.awaitReady(c, p)
 	return &user{deployment: d, all: c.State().(*state)}
 }
 
@@ -186,7 +181,9 @@ func (u *user) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.V
 	values := map[string]string{"key": op.Key, "unique": op.Input.String(), "user": p.Node().Name()}
 	for i, s := range j.steps {
 		status, body, err := u.try(p, s, values, timeout)
+		tally := u.all.tallies.of(s)
 		if err != nil {
+			tally.add(p, failed, err.Error())
 			if p.SetErr(err); i == 0 && s.tries == 1 && errors.Is(err, ErrNotSent) {
 				return checker.Nil, checker.OutcomeFailed
 			}
@@ -196,8 +193,10 @@ func (u *user) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.V
 			p.Chance(expected)
 		}
 		if slices.Index(s.expect, status) > 0 {
+			tally.add(p, declined, statusText(status))
 			break
 		}
+		tally.add(p, passed, "")
 		if wrong := s.judge(status, body, values); wrong != "" {
 			_, path, _ := strings.Cut(fill(s.target, values, inURL), "/")
 			p.Fail(expected, "%s answered %s /%s of %s with %s: expected %s",
@@ -220,17 +219,30 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 		}
 		u.asked = sim.Pick(p.Rand("users"), s.servers(u.all.Running))
 		if status, body, err = s.send(p, &u.client, u.asked, values, timeout); err != nil {
+			u.all.tallies.of(u.asked).add(p, failed, err.Error())
 			continue
 		}
 		temporary := status >= 500 || status == 408 || status == 429
+		u.all.tallies.of(u.asked).add(p, s.serverResult(status), statusText(status))
 		if status/100 == 2 || slices.Contains(s.expect, status) || s.isJudged() && !temporary {
 			return status, body, nil
 		}
-		if err = fmt.Errorf("HTTP status %d", status); !temporary {
+		if err = errors.New(statusText(status)); !temporary {
 			break
 		}
 	}
 	return status, body, err
+}
+
+// serverResult says what a status shows of the server that has answered. A standby answers 503 on purpose.
+func (s *step) serverResult(status int) result {
+	switch {
+	case status/100 == 2 || slices.Contains(s.expect, status) && status < 500:
+		return passed
+	case status < 500 || status == http.StatusServiceUnavailable || slices.Contains(s.expect, status):
+		return declined
+	}
+	return failed
 }
 
 // judge returns what an answer should have been, or "". It adds the values that the step saves.
@@ -243,12 +255,12 @@ func (s *step) judge(status int, body string, values map[string]string) string {
 	}
 	for _, p := range s.has {
 		want := fill(p.value, values, verbatim)
-		if part, found := lookUp(body, p.name); !found || textOf(part) != want {
+		if part, found := lookUp(body, fillPath(p.name, values)); !found || !equals(part, want) {
 			return fmt.Sprintf("%s at %s", want, p.name)
 		}
 	}
 	for _, p := range s.save {
-		part, found := lookUp(body, p.value)
+		part, found := lookUp(body, fillPath(p.value, values))
 		if !found {
 			return "JSON with a value at " + p.value
 		}

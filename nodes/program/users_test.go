@@ -129,6 +129,8 @@ var userMistakes = []struct{ text, want string }{
 	{"stubs: {GET bank/x: fine}", "x.yaml:2:21: answer: expected a status"},
 	{"stubs: {GET bank/x: {delay: soon}}", "x.yaml:2:29: delay: "},
 	{"stubs: {GET bank/x: {per: id}}", "per: it only applies to the field at-most"},
+	{"http: {read: {request: 'GET :80/', none: {}}, write: PUT :80/}", "x.yaml:2:42: none: expected a text"},
+	{"http: {read: GET :80/, write: {request: 'PUT :80/', none: 0}}", "none: it only applies to the operations read and dequeue"},
 	{"panics: yes", "x.yaml:2:9: panics: expected fail or allow"},
 }
 

@@ -122,6 +122,9 @@ func (c *column) add(s *sample) {
 		}
 	}
 	s.latencies = nil
+	if s.result.Outcome == scenarios.PartlyTested { // a table compares runs, and such a run alone is not tested
+		s.result.Outcome = scenarios.NotTested
+	}
 	c.samples = append(c.samples, s)
 }
 

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,11 +10,11 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/search/testflags"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-var strict = flag.Bool("sim.strict", false,
-	"also fail if a log has only reads or only writes, if most storms have no effect, or if no seed reaches an assertion")
+var strict = testflags.Strict
 
 // evidence is what the checks of some seeds have tested.
 type evidence struct {

@@ -15,6 +15,8 @@ var (
 	Seeds  = flag.String("sim.seeds", "", "run seeds 1 to N, or A-B (default 100, or 10 with -short)")
 	Shrink = flag.Bool("sim.shrink", false, "reduce the faults of a failing seed to those that matter")
 	Play   = flag.Bool("sim.play", false, "open the seed in the player")
+	Strict = flag.Bool("sim.strict", false,
+		"also fail if a log has only reads or only writes, if most storms have no effect, or if no seed reaches an assertion")
 )
 
 // Range reads a value of -sim.seeds.

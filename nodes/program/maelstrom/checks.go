@@ -321,7 +321,7 @@ var isolated = scenarios.Check{
 
 // measure returns the numbers that the Gossip Glomers challenges ask for.
 func measure(r *scenarios.Run) []scenarios.Measure {
-	n := r.Cluster.State().(*Network)
+	n := networkOf(r.Cluster)
 	ops := r.Workload.Ops()
 	list := []scenarios.Measure{{
 		Name: "msgs-per-op", Help: "messages between nodes, and to services, divided by operations", Value: float64(n.between) / float64(max(len(ops), 1)),

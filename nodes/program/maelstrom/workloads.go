@@ -233,7 +233,7 @@ func (w *Workload) Extend(s *scenarios.System) {
 		s.Knobs = append(s.Knobs, level)
 	}
 	s.Connect = func(c *scenarios.Cluster, p *sim.Proc) workload.Session {
-		n := c.State().(*Network)
+		n := networkOf(c)
 		n.sessions++
 		for _, server := range c.Servers() { // clients are close to the servers, because delays hide anomalies
 			near := sim.Link{Latency: sim.Constant(100 * time.Microsecond)}
@@ -247,6 +247,13 @@ func (w *Workload) Extend(s *scenarios.System) {
 	}
 	s.Measure = measure
 }
+
+// networkOf returns the network of a run. The state of the cluster is that network, or a struct that embeds it.
+func networkOf(c *scenarios.Cluster) *Network {
+	return c.State().(interface{ network() *Network }).network()
+}
+
+func (n *Network) network() *Network { return n }
 
 // Start creates the network of a run.
 func (w *Workload) Start(c *scenarios.Cluster) *Network {

@@ -1,9 +1,11 @@
 package deploy
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,6 +30,9 @@ type audit struct {
 	event    uint64        // of that answer
 	failure  error         // of its last try, or the first that came after a success
 	final    bool          // it was asked after the clients had ended
+	held     bool          // some answer was as it should be
+	gaveWay  string        // the snapshot for which it could not be asked because of a lock, or ""
+	unseen   string        // why it has missed a commit since the servers were ready, or ""
 }
 
 // audit begins to ask a promise after each transaction, through a session on the node of its server.
@@ -42,6 +47,7 @@ func (r *Running) audit(run *scenarios.Run, p *Promise) {
 			w.Client(FinalClient, func(proc *sim.Proc) { r.conclude(proc, patience) })
 		})
 	}
+	r.hasClients = run.Scenario.Workload.Clients > 0
 	r.audits = append(r.audits, &audit{Promise: p})
 }
 
@@ -65,32 +71,75 @@ func (r *Running) follow(p *sim.Proc, server string) {
 		if err != nil {
 			continue
 		}
-		for seen := ""; ; session.AwaitAnswer() {
-			tables, err := session.Query("SELECT pg_current_snapshot()")
-			if err != nil {
-				break
-			}
-			if now := tables[0].Rows[0][0]; now != seen && r.askAll(p, session, server) {
-				seen = now
-			}
-		}
+		r.followSession(p, session, server)
 		session.Close()
 	}
 }
 
-// askAll reports whether no query had to give way.
-func (r *Running) askAll(p *sim.Proc, session *installed.Session, server string) (complete bool) {
+// followSession asks the promises after each commit, until the session fails.
+func (r *Running) followSession(p *sim.Proc, session *installed.Session, server string) {
+	var asked, last string // snapshots: for which all promises were asked, and the latest
+	for skipsSyncs := ""; ; skipsSyncs = session.AwaitChange() {
+		tables, err := session.Query("SELECT pg_current_snapshot()")
+		if err != nil {
+			return
+		}
+		now, unseen := tables[0].Rows[0][0], ""
+		if skipsSyncs != "" && last != "" && ended(now)-ended(last) > 1 {
+			unseen = "with " + skipsSyncs + ", a procedure or one message commits several times at once"
+		}
+		if now != asked && r.askAll(p, session, server, now, unseen) {
+			asked = now
+		}
+		last = now
+	}
+}
+
+// ended returns the number of transactions that have ended in a snapshot, such as 10:20:10,14. Its second number is the first
+// transaction that is not known to have ended, and the list has the earlier ones that still run.
+func ended(snapshot string) int {
+	numbers := strings.FieldsFunc(snapshot, func(c rune) bool { return c == ':' || c == ',' })
+	next, err := strconv.Atoi(numbers[1])
+	if err != nil {
+		panic(fmt.Sprintf("deploy: the snapshot %q: %v", snapshot, err))
+	}
+	return next - len(numbers[2:])
+}
+
+// askAll reports whether no query had to give way. Unseen says why commits before the snapshot were not seen, or is "".
+func (r *Running) askAll(p *sim.Proc, session *installed.Session, server, snapshot, unseen string) (complete bool) {
 	complete = true
 	for _, a := range r.audits {
 		if a.Server != server {
 			continue
 		}
-		if complete = a.ask(p, session) && complete; a.broken != "" && !a.Finally {
-			format, args := a.reason()
-			p.Fail(a.Check, format, args...)
+		// While the servers start, they may still be filling the tables. Without clients, nothing says when they are ready.
+		isDue := !a.Finally && (r.IsReady() || !r.hasClients && a.held)
+		if isDue && a.broken != "" { // it has been so since before the servers were ready
+			a.fail(p)
+			return false
+		}
+		if isDue && a.gaveWay != "" && ended(a.gaveWay) != ended(snapshot) {
+			a.unseen = cmp.Or(a.unseen, "a client held a lock on one of its tables from one commit to the next")
+		}
+		if isDue {
+			a.unseen = cmp.Or(a.unseen, unseen)
+		}
+		a.gaveWay = ""
+		if !a.ask(p, session) {
+			complete = false
+			a.gaveWay = snapshot
+		}
+		if isDue && a.broken != "" {
+			a.fail(p)
 		}
 	}
 	return complete
+}
+
+func (a *audit) fail(p *sim.Proc) {
+	format, args := a.reason()
+	p.Fail(a.Check, format, args...)
 }
 
 // tablesRead lists the tables that the current transaction has read, also through views and functions.
@@ -115,6 +164,7 @@ func (a *audit) ask(p *sim.Proc, session *installed.Session) bool {
 	}
 	a.asked, a.versions, a.broken, a.event = true, versions, a.judge(rows), p.World().Events()
 	a.row = firstRow(rows)
+	a.held = a.held || a.broken == ""
 	return true
 }
 
@@ -193,6 +243,9 @@ func (r *Running) verdict(p *Promise) scenarios.Result {
 		res := scenarios.Violated(format, args...)
 		res.Event, res.Nodes = a.event, []string{p.Server}
 		return res
+	case a.unseen != "":
+		const why = "some commits were not seen"
+		return scenarios.Result{Verdict: checker.NotTested, Reason: why + ": " + a.unseen, Chances: new(0), Evidence: why}
 	}
 	return scenarios.Result{Verdict: checker.OK}
 }

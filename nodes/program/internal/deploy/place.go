@@ -15,19 +15,24 @@ import (
 // Running is a deployment in one run.
 type Running struct {
 	*Deployment
+	// IsReady reports whether the servers have been ready for the clients. The caller of [Deployment.Place] sets it.
+	IsReady func() bool
+
 	cluster *scenarios.Cluster
 	hosts   []wasm.Host
 	servers map[string]*server
 
-	instances map[string]*installed.Instance
-	audits    []*audit
-	coverage  coverage
-	exports   exports
+	instances  map[string]*installed.Instance
+	audits     []*audit
+	hasClients bool
+	coverage   coverage
+	exports    exports
 }
 
 // server is what a run knows of one machine.
 type server struct {
 	process  wasm.Process // the last one that it has started
+	starts   []start
 	upgraded bool
 	awaits   string          // the service that its first start has last waited for
 	roles    map[string]bool // of that process
@@ -69,7 +74,14 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 	k, s := r.kindOf(name), &server{}
 	r.servers[name] = s
 	o := r.Options(k, name, r.names())
-	o.Started = func(p wasm.Process) { s.process, s.roles = p, map[string]bool{} }
+	o.Started = func(p wasm.Process) {
+		s.process, s.roles = p, map[string]bool{}
+		s.starts = append(s.starts, start{began: r.cluster.World().Now()})
+	}
+	o.Exited = func(status uint32) {
+		last := &s.starts[len(s.starts)-1]
+		last.exited, last.ended, last.status, last.lines = true, r.cluster.World().Now(), status, s.process.LastLines()
+	}
 	if len(r.Roles) > 0 {
 		o.Printed = r.noticeRoles
 	}
@@ -165,7 +177,11 @@ func (r *Running) ServersOf(kind string) []string {
 
 // Situation says why clients may not reach a server.
 func (r *Running) Situation(name string) string {
-	if p := r.servers[name].process; p != (wasm.Process{}) {
+	s := r.servers[name]
+	if n := len(s.starts); n > 1 && s.starts[n-2].exited && (s.starts[n-1].exited || !s.process.Listens()) {
+		return "Its program " + s.describeExits()
+	}
+	if p := s.process; p != (wasm.Process{}) {
 		return p.Situation()
 	}
 	if other := r.servers[name].awaits; other != "" && r.kind(other) != nil {

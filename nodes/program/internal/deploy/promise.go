@@ -65,7 +65,7 @@ func (r *Reader) AddPromises(d *Deployment, s *scenarios.System) {
 			r.Fail(p.node, "%s is already the name of a check: expected a claim such as \"no stock is negative\"", cmp.Or(p.Check, `""`))
 		}
 		s.Checks = append(s.Checks, scenarios.Check{
-			Name: p.Check, Claim: p.Claim, AtEnd: p.Finally, Chance: "change of its tables",
+			Name: p.Check, Claim: p.Claim, AtEnd: p.Finally, Chance: "change of its tables", Required: true,
 			Watch: func(run *scenarios.Run) { runningIn(run.Cluster).audit(run, p) },
 			Judge: func(run *scenarios.Run) scenarios.Result { return runningIn(run.Cluster).verdict(p) },
 		})

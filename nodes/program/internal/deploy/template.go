@@ -16,7 +16,7 @@ var placeholder = regexp.MustCompile(`\{knob:(?P<knob>[\w.-]+)\}` +
 	`|\{each(?: (?P<of>[a-z0-9-]+))?: (?P<text>(?:[^{}]|\{[^{}]*\})*)\}` +
 	`|\{(?P<word>[a-z]+)(?: (?P<kind>[a-z0-9-]+))?(?P<port>:\d+)?\}`)
 
-var words = []string{"name", "number", "others", "all"}
+var placeholderWords = []string{"name", "number", "others", "all"}
 
 // reference is a placeholder in its parts.
 type reference struct{ word, kind, argument string }
@@ -29,7 +29,7 @@ func parseReference(found string) reference {
 		return reference{"knob", "", part("knob")}
 	case part("word") == "":
 		return reference{"each", part("of"), part("text")}
-	case !slices.Contains(words, part("word")):
+	case !slices.Contains(placeholderWords, part("word")):
 		return reference{"", part("kind"), part("word")}
 	}
 	return reference{part("word"), part("kind"), part("port")}
@@ -93,7 +93,7 @@ func checkTemplate(text string, strict bool, kinds, knobs []string) error {
 		switch ref := parseReference(found); {
 		case ref.word == "" && strict && ref.kind == "":
 			const known = "{name}, {number}, {others} and {all}"
-			return fmt.Errorf("there is no placeholder %s, only %s%s", found, known, suggest.Hint(ref.argument, words))
+			return fmt.Errorf("there is no placeholder %s, only %s%s", found, known, suggest.Hint(ref.argument, placeholderWords))
 		case ref.word == "":
 		case ref.kind != "" && !slices.Contains(kinds, ref.kind):
 			return fmt.Errorf("%s: the field programs has no kind %q%s", found, ref.kind, suggest.Hint(ref.kind, kinds))

@@ -1,7 +1,6 @@
 package installed
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -33,7 +32,8 @@ type bridge struct {
 	opened   int      // the number of links so far
 	changed  sim.Cond // the bridge has something to do
 	advanced sim.Cond // a process has had a turn
-	answers  int      // the number of turns that have answered a client outside of a transaction
+	changes  int      // the number of turns in which a client may have committed
+	batches  int      // those of them in which it may have committed several times
 	last     []string // lines that the server has printed
 }
 
@@ -45,6 +45,7 @@ type link struct {
 	decoder statement.Decoder
 	in, out []byte        // on their way to the server, and from it
 	busy    time.Duration // CPU time since the last bytes
+	silent  int           // turns since the last answer, while a statement runs
 
 	clientEnded, shut, serverEnded bool // shut means that the server knows of the client's end
 }
@@ -151,6 +152,7 @@ func (b *bridge) exchange(p *sim.Proc) {
 			body, err := l.conn.Recv(p)
 			data, _ := body.([]byte)
 			l.clientEnded = err != nil
+			b.notice(string(data))
 			b.request(l, data)
 		}
 		for len(l.out) > 0 && l.conn.Writable() {
@@ -227,6 +229,8 @@ func (b *bridge) turn(p *sim.Proc, q process) {
 	for i, l := range served {
 		if l.busy = busy; len(answers[i]) > 0 {
 			b.answer(p, l, answers[i])
+		} else if l.conn != nil && b.server.forks {
+			b.noteSilence(l)
 		}
 	}
 	if err != nil {
@@ -241,15 +245,13 @@ func (b *bridge) limit() time.Duration {
 	return runningLimit
 }
 
-// inTransaction ends an answer of PostgreSQL while a transaction is open.
-const inTransaction = "Z\x00\x00\x00\x05T"
-
 // answer logs one line, whatever the decoder makes of the bytes. The hash of the run does not include its text.
 func (b *bridge) answer(p *sim.Proc, l *link, data []byte) {
 	l.out, l.busy = append(l.out, data...), 0
 	if done := l.decoder.Answer(data); l.conn != nil {
-		if !bytes.HasSuffix(data, []byte(inTransaction)) {
-			b.answers++
+		b.noteAnswer(l, data, done)
+		if slices.ContainsFunc(done, usesData) {
+			p.Chance(b.Statements())
 		}
 		p.Log("%v", statement.Line{Client: l.conn.Peer(), Connection: l.number, Statements: done})
 	}

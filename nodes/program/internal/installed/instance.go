@@ -24,6 +24,7 @@ type Instance struct {
 	preparing bool    // turns take no time, and may compute for longer
 	appended  appendLog
 	beside    []func(*sim.Proc)
+	risks     []int // indexes in the list of its kind
 }
 
 // Place adds a node that runs the server on a copy of the prepared data. After the world is closed, a later one reuses the copy.
@@ -54,6 +55,7 @@ func (s *Server) keepFolder(folder string) {
 
 func (s *Server) place(w *sim.World, name string, take func() (string, error), release func(folder string)) *Instance {
 	in := &Instance{server: s}
+	in.noticeSpec()
 	in.Node = w.Node(name, func(p *sim.Proc) {
 		if in.folder == "" {
 			folder, err := take()

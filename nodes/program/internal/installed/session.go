@@ -16,7 +16,8 @@ type Session struct {
 	p      *sim.Proc
 	bridge *bridge
 	link   *link
-	seen   int // the bridge's count of answers at the last call of AwaitAnswer
+
+	changes, batches int // the bridge's counts at the last call of AwaitChange
 }
 
 // SQLError is an error that the server has answered.
@@ -81,15 +82,6 @@ func (s *Session) Close() {
 	s.bridge.request(s.link, message('X', ""))
 	s.bridge.disconnect(s.link)
 	s.bridge.changed.Signal()
-}
-
-// AwaitAnswer blocks until the server has answered some client outside of a transaction since the last call.
-// It returns before the next turn, so the caller sees the state that the client has left.
-func (s *Session) AwaitAnswer() {
-	for s.seen == s.bridge.answers {
-		s.bridge.advanced.Wait(s.p)
-	}
-	s.seen = s.bridge.answers
 }
 
 // Query runs some statements, and returns a table for each one that has rows or could have.

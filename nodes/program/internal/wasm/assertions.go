@@ -71,6 +71,9 @@ func (g *guest) assert(line []byte) {
 	if a == nil || a.Message == withoutCgo {
 		return
 	}
+	if !a.Hit && !a.MustHit { // Unreachable and AlwaysOrUnreachable also hold if no run reaches them
+		return
+	}
 	place := shortLine(fmt.Sprintf("%s:%d", a.Location.File, a.Location.Line))
 	claim := a.Message
 	if !strings.ContainsFunc(claim, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {

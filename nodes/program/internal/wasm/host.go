@@ -140,8 +140,9 @@ type Options struct {
 	RestartOnFailure bool          // after any other status, which otherwise ends the run as violated
 	RestartAfter     time.Duration // 0 means 100 ms, as with systemd
 
-	Network *maelstrom.Network // to which the standard input and output are connected, or nil
-	Started func(Process)      // called at each start, or nil
+	Network *maelstrom.Network  // to which the standard input and output are connected, or nil
+	Started func(Process)       // called at each start, or nil
+	Exited  func(status uint32) // called when the program ends by itself, and no fault has asked it to; or nil
 
 	Printed func(p *sim.Proc, line string) // called after each line of the log, or nil
 
@@ -190,6 +191,9 @@ func (g *guest) end(status uint32) {
 	p, n, o := g.p, g.p.Node(), g.options
 	g.ended, g.succeeded = true, status == 0
 	p.Print(fmt.Sprintf("exit status %d", status))
+	if o.Exited != nil && !n.Terminating() {
+		o.Exited(status)
+	}
 	switch {
 	case n.Terminating():
 	case status != 0 && g.stoppedBy() != "":

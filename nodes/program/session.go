@@ -1,0 +1,71 @@
+package program
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/scenarios"
+	"github.com/orrery-sim/orrery/scenarios/workload"
+	"github.com/orrery-sim/orrery/sim"
+)
+
+// session is a client of the field http. It sends each operation to one server, and turns to the next one after a failure.
+type session struct {
+	*deployment
+	client HTTP
+	all    *state
+	at     int
+	asked  string
+}
+
+func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
+	d.awaitReady(c, p)
+	// Clients begin with different servers.
+	return &session{deployment: d, all: c.State().(*state), at: slices.Index(c.World().Nodes(), p.Node())}
+}
+
+// Server returns the server that got the last request.
+func (s *session) Server() string { return s.asked }
+
+// Do implements workload.Session.
+func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
+	r := reading{s.http[op.Name], s.all.scenario.Workload.Kind, op.Name, map[string]string{"key": op.Key, "value": op.Input.String()}}
+	servers := r.servers(s.all.Running)
+	s.asked = servers[s.at%len(servers)]
+	status, body, err := r.send(p, &s.client, s.asked, r.values, timeout)
+	ofRequest, ofServer := s.all.tallies.of(r.request), s.all.tallies.of(s.asked)
+	reads := op.Name == "read" || op.Name == "get"
+	lacks := status == http.StatusNotFound || body != "" && r.meansNone(body)
+	switch {
+	case err == nil && status/100 == 2:
+		value, unreadable := r.read(body)
+		if unreadable != nil {
+			p.World().GiveUp("%s answered %s with %v", s.asked, op.Name, unreadable)
+		}
+		ofRequest.add(p, passed, "")
+		ofServer.add(p, passed, "")
+		return value, checker.OutcomeOK
+	case err == nil && lacks && (reads || op.Name == "dequeue"):
+		ofRequest.add(p, declined, statusText(status))
+		ofServer.add(p, passed, "")
+		return r.nothing(), checker.OutcomeOK
+	}
+	isRefused := errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status)
+	if err == nil {
+		err = errors.New(statusText(status))
+	}
+	p.SetErr(err)
+	ofRequest.add(p, failed, err.Error())
+	ofServer.add(p, failed, err.Error())
+	s.at++
+	if reads || isRefused {
+		return checker.Nil, checker.OutcomeFailed
+	}
+	return checker.Nil, checker.OutcomeUnknown
+}
+
+func statusText(status int) string { return fmt.Sprint("HTTP status ", status) }

@@ -1,0 +1,149 @@
+// Command puppet is a service that does what its arguments say. Each argument is a route with its steps:
+//
+//	POST /pay => if restarted => say 500 broken => say 200 {"paid": true}
+//
+// The route START runs before the service listens. In a step, $key is the last part of the path, $body is the request,
+// and $value is what a step put has stored for the key.
+package main
+
+import (
+	"bufio"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"log"
+	"math/rand"
+	"net"
+	"net/http"
+	"os"
+	"path"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+)
+
+var (
+	restarted bool
+	values    sync.Map
+)
+
+func main() {
+	log.SetFlags(0)
+	_, err := os.Stat("/started")
+	restarted = err == nil
+	marker, err := os.Create("/started")
+	must(err)
+	must(marker.Sync())
+	for _, route := range os.Args[1:] {
+		steps := strings.Split(route, " => ")
+		if steps[0] == "START" {
+			for status, _ := perform(steps[1:], "", ""); status != http.StatusOK; status, _ = perform(steps[1:], "", "") {
+				time.Sleep(20 * time.Millisecond)
+			}
+			continue
+		}
+		http.HandleFunc(steps[0], func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			status, text := perform(steps[1:], path.Base(r.URL.Path), string(body))
+			w.WriteHeader(status)
+			fmt.Fprint(w, text)
+		})
+	}
+	must(http.ListenAndServe(":80", nil))
+}
+
+func must(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}
+
+func perform(steps []string, key, body string) (status int, text string) {
+	for i := 0; i < len(steps); i++ {
+		stored, known := values.Load(key)
+		step := strings.NewReplacer("$key", key, "$body", body, "$value", fmt.Sprint(stored)).Replace(steps[i])
+		verb, rest, _ := strings.Cut(step, " ")
+		first, second, _ := strings.Cut(rest, " ")
+		var err error
+		switch verb {
+		case "if": // the next step runs only if all words hold
+			host, _ := os.Hostname()
+			facts := map[string]bool{host: true, "restarted": restarted, "new": !known, "seldom": rand.Intn(20) == 0}
+			for word := range strings.FieldsSeq(rest) {
+				if !facts[word] {
+					i++
+					break
+				}
+			}
+		case "say":
+			status, _ = strconv.Atoi(first)
+			return status, second
+		case "put":
+			values.Store(key, body)
+		case "print":
+			log.Print(rest)
+		case "exit":
+			log.Print(second)
+			status, _ = strconv.Atoi(first)
+			os.Exit(status)
+		case "sleep":
+			d, _ := time.ParseDuration(rest)
+			time.Sleep(d)
+		case "post":
+			var answer *http.Response
+			if answer, err = http.Post(first, "", strings.NewReader(second)); err == nil {
+				err = answer.Body.Close()
+			}
+		case "sql":
+			err = query(rest)
+		default:
+			log.Fatalf("unknown step %q", step)
+		}
+		if err != nil {
+			return http.StatusInternalServerError, err.Error()
+		}
+	}
+	return http.StatusOK, ""
+}
+
+// query sends statements to PostgreSQL in one message, on a new connection.
+func query(sql string) error {
+	conn, err := net.Dial("tcp", "db:5432")
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	in := bufio.NewReader(conn)
+	for _, m := range []struct{ kind, body string }{{"", "\x00\x03\x00\x00user\x00postgres\x00\x00"}, {"Q", sql + "\x00"}} {
+		if _, err := conn.Write(append(binary.BigEndian.AppendUint32([]byte(m.kind), uint32(4+len(m.body))), m.body...)); err != nil {
+			return err
+		}
+		if err := awaitReady(in); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func awaitReady(in io.Reader) error {
+	for {
+		var head struct {
+			Kind byte
+			Size uint32
+		}
+		if err := binary.Read(in, binary.BigEndian, &head); err != nil {
+			return err
+		}
+		body := make([]byte, head.Size-4)
+		if _, err := io.ReadFull(in, body); err != nil {
+			return err
+		}
+		switch head.Kind {
+		case 'E':
+			return fmt.Errorf("%q", body)
+		case 'Z':
+			return nil
+		}
+	}
+}
