@@ -26,7 +26,9 @@ func (t *telling) shutsDown(node string, from uint64) bool {
 
 // cutShort tells of the first program that is killed during its shutdown. A loss after that is no fault of the shutdown.
 func (t *telling) cutShort(from uint64) {
-	killed := t.find(from, t.end, func(e *sim.Event) bool { return e.Kind == sim.KindCrash && e.Text == sim.EndKilled && t.sigterm(e) != nil })
+	killed := t.find(from, t.end, func(e *sim.Event) bool {
+		return e.Kind == sim.KindCrash && e.Text == sim.EndKilled && t.sigterm(e) != nil
+	})
 	if killed != nil {
 		t.say(94, killed.Number, nil, "%s is killed before it has finished its shutdown.", killed.Node)
 	}
