@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -47,6 +48,13 @@ it. The exit code is 0 even if checks fail.`,
 			cmp, err := comparison(&s, seeds, args)
 			if err != nil {
 				return err
+			}
+			var notes []string
+			for _, v := range cmp.Variants {
+				notes = append(notes, numberedMoves(v.Scenario, v.Options)...)
+			}
+			for _, note := range slices.Compact(notes) {
+				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", note)
 			}
 			cmp.Workers = workers
 			bar := newProgress(c.ErrOrStderr(), cmp.Runs())

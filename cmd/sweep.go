@@ -62,7 +62,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if err != nil {
 				return err
 			}
-			for _, n := range slices.Concat(scenario.System.Notes, o.Notes) {
+			for _, n := range slices.Concat(scenario.System.Notes, o.Notes, numberedMoves(scenario, o)) {
 				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", n)
 			}
 			sweep := scenarios.Sweep{Scenario: scenario.ForSweep(o), Options: o, From: from, To: to, Workers: workers, Stop: stop}

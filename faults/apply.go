@@ -60,23 +60,6 @@ func hold(a *actionRun) (func(), error) {
 	return a.onLinks(func(l Link) func() { return a.plan.world.Hold(l.From, l.To).Release }), nil
 }
 
-// message returns the number of the event that sent the message.
-func (a *actionRun) message() uint64 { return uint64(a.amount(0).N) }
-
-func dropMessage(a *actionRun) (func(), error) { return nil, a.plan.world.DropMessage(a.message()) }
-
-func deliverMessage(a *actionRun) (func(), error) {
-	return nil, a.plan.world.DeliverMessage(a.message())
-}
-
-func holdMessage(a *actionRun) (func(), error) {
-	h, err := a.plan.world.HoldMessage(a.message())
-	if err != nil {
-		return nil, err
-	}
-	return h.Release, nil
-}
-
 // degradeLinks returns the apply function for what the first amount does to a link.
 func degradeLinks(effect func(Amount) sim.Link) func(a *actionRun) (func(), error) {
 	return func(a *actionRun) (func(), error) {

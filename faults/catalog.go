@@ -104,19 +104,21 @@ var Catalog = withForms([]Entry{
 		Undo: "all messages that were held back arrive, in order", resolve: linksWritten, apply: hold, affects: messages,
 	},
 	{
-		Name: "drop message", Syntax: "drop message <number>", Example: "at 5s: drop message 8112", Instant: true,
-		Doc:   "Loses one message in flight. Its number is that of the event that sent it, as a trace shows. A datagram is gone; calls and streams resend after a timeout.",
-		apply: dropMessage,
+		Name: "drop message", Syntax: "drop message [<nth>] <kind> from <node> to <node>", Example: "at 5s: drop message 3rd Vote from n1 to n2",
+		Doc:     "Loses one message in flight, or waits until it is sent. A datagram is gone; calls and streams resend after a timeout.",
+		Instant: true, apply: dropMessage,
 	},
 	{
-		Name: "deliver message", Syntax: "deliver message <number>", Example: "at 5s: deliver message 8112", Instant: true,
-		Doc:   "Delivers one message in flight now, even if a link holds it back. Its number is that of the event that sent it.",
-		apply: deliverMessage,
+		Name: "deliver message", Syntax: "deliver message [<nth>] <kind> from <node> to <node>",
+		Example: "at 5s: deliver message 3rd Vote from n1 to n2",
+		Doc:     "Delivers one message in flight now, even if a link holds it back, or waits until it is sent.",
+		Instant: true, apply: deliverMessage,
 	},
 	{
-		Name: "hold message", Syntax: "hold message <number>", Example: "at 5s for 2s: hold message 8112",
-		Doc:  "Holds back one message in flight. Its number is that of the event that sent it. On a stream, everything sent after it waits too.",
-		Undo: "the message continues, and arrives at once if it is late", apply: holdMessage,
+		Name: "hold message", Syntax: "hold message [<nth>] <kind> from <node> to <node>",
+		Example: "at 5s for 2s: hold message 3rd Vote from n1 to n2",
+		Doc:     "Holds back one message in flight, or waits until it is sent. On a stream, everything sent after it waits too.",
+		Undo:    "the message continues, and arrives at once if it is late", apply: holdMessage,
 	},
 	{
 		Name: "lookup-failure", Syntax: "lookup-failure <links>", Example: "at 5s for 5s: lookup-failure n1 -> n2",
@@ -347,7 +349,8 @@ type part struct {
 	unit     Unit
 	shape    shape
 
-	isWord bool
+	isWord    bool
+	isMessage bool
 }
 
 // grammar splits the syntax behind the name.
@@ -355,6 +358,9 @@ func (e *Entry) grammar() []part {
 	syntax := strings.TrimPrefix(e.Syntax, e.Name)
 	if strings.Contains(syntax, "|") {
 		return []part{{shape: groups}}
+	}
+	if strings.HasSuffix(e.Name, " message") {
+		return []part{{isMessage: true}}
 	}
 	var parts []part
 	for _, word := range strings.Fields(syntax) {

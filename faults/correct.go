@@ -309,6 +309,10 @@ func (e *Entry) complete(args, implied []string) string {
 				amount = units[part.unit].example
 			}
 			text = append(text, amount)
+		case part.isMessage && slices.Contains(args, "from"):
+			text = append(text, args...)
+		case part.isMessage:
+			text = append(text, takeAmount(Event, &args))
 		case part.isWord:
 			if len(args) > 0 {
 				text, args = append(text, args[0]), args[1:]

@@ -88,14 +88,19 @@
 // Random nodes are different from the nodes that the action selects otherwise, if there are
 // enough.
 //
-// A single message in flight is selected by the number of the event that sent it, as a trace
-// shows:
+// A move acts on one message. It names the kind, the sender and the receiver, and counts such
+// messages from the beginning of the run. Without a count, it means the next one:
 //
-//	at 5s: drop message 8112
-//	at 5s for 2s: hold message 8112
+//	at 5s: drop message 3rd Vote from n1 to n2
+//	at 5s for 2s: hold message Vote from n1 to n2
 //
-// In another run that event has another number. Such faults only record what a person did in
-// the player, and storms never draw them.
+// If the message has not been sent yet, the move waits for it. If it has arrived already, or is
+// not sent before the fault ends, the move is skipped and the report says so. The kind is the
+// name that traces show, with escapes as in a URL. The players write moves, and storms never
+// draw them.
+//
+// Releases up to 0.3 wrote the number of the event that sent the message: "drop message 8112".
+// That still runs, with a warning unless the run is the saved one.
 //
 // # Randomness
 //

@@ -86,6 +86,7 @@ type Action struct {
 	Amounts []Amount
 	Word    string // the names of requests, as a pattern, or the command of an operator
 	Target  Target
+	Message Message // that a move means, see [Fault.Moves]
 }
 
 // Timed is a step with its own beginning and end, such as "after 1s crash n1 for 3s".
@@ -161,7 +162,9 @@ func (a Action) String() string {
 			switch {
 			case part.literal != "":
 				words = append(words, part.literal)
-			case part.isAmount && len(amounts) > 0:
+			case part.isMessage && a.hasMessage():
+				words = append(words, a.Message.String())
+			case (part.isAmount || part.isMessage) && len(amounts) > 0:
 				words = append(words, amounts[0].String())
 				amounts = amounts[1:]
 			case part.isWord:

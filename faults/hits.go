@@ -65,7 +65,7 @@ func (p *Plan) Hits() []Hit {
 	for _, t := range p.tallies {
 		add(t.fault, t.hit())
 	}
-	for _, e := range p.log {
+	for _, e := range slices.Concat(p.log, p.mail.unmet()) {
 		if e.Skipped != "" {
 			add(e.Fault, Hit{Skipped: []string{fmt.Sprintf("at %s: %s was skipped: %s", roundedText(e.At), e.Text, e.Skipped)}})
 		}
@@ -129,7 +129,7 @@ func (t *tally) hit() Hit {
 	switch {
 	case idle != "":
 		h.Met, h.Idle = nil, []string{fmt.Sprintf("at %s: %s met nothing: %s", roundedText(t.since), t.text, idle)}
-	case strings.HasSuffix(t.action.Name, " message"):
+	case t.action.isMove():
 		h.Met = []Met{{1, messages.what}}
 	case u == nil || u == missed || u == postponed:
 		h.Met = append(h.Met, Met{uint64(len(t.nodes)), "nodes"})

@@ -243,6 +243,9 @@ var genAction = rapid.Custom(func(t *rapid.T) faults.Action {
 			a.Word = rapid.SampledFrom([]string{"main.go:1", "wal/log_é.go:207"}).Draw(t, "line")
 		}
 	}
+	if strings.HasSuffix(e.Name, " message") {
+		a.Message = faults.Message{Kind: "Vote", From: "n1", To: "n2", Nth: rapid.IntRange(0, 3).Draw(t, "nth")}
+	}
 	switch {
 	case strings.HasPrefix(e.Name, "load"), strings.HasSuffix(e.Name, " message"), e.Name == "reseed":
 		n = 0

@@ -125,6 +125,8 @@ func (p *parser) action() Step {
 			}
 		case part.isAmount:
 			a.Amounts = append(a.Amounts, p.amountOf(e, part.unit))
+		case part.isMessage:
+			p.message(&a)
 		case part.isWord:
 			t := p.peek()
 			if a.Name == "stall line" && !isSourceLine(t.text) {

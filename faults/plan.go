@@ -21,6 +21,7 @@ type Plan struct {
 	equal    map[string]int // the number of scheduled faults with the same text
 	stopped  bool
 	watcher  *watcher // nil until a fault or a storm needs moments
+	mail     *mail    // nil without moves
 	drawn    Schedule // by dense storms
 
 	tallies     []*tally // of all actions that began
@@ -114,6 +115,11 @@ func (s Schedule) Install(c Cluster) (*Plan, error) {
 	}
 	p := NewPlan(c)
 	for _, f := range s {
+		if err := p.checkForeseen(f); err != nil {
+			return nil, fmt.Errorf("%s: %w", f, err)
+		}
+	}
+	for _, f := range s {
 		p.schedule(f)
 	}
 	return p, nil
@@ -128,6 +134,9 @@ func (p *Plan) Add(f Fault) error {
 	if err := f.Check(p.cluster); err != nil {
 		return err
 	}
+	if err := p.checkForeseen(f); err != nil {
+		return err
+	}
 	p.schedule(f)
 	return nil
 }
@@ -137,6 +146,7 @@ func (p *Plan) Add(f Fault) error {
 func (p *Plan) schedule(f Fault) {
 	f = f.current()
 	p.watchSpelling(f)
+	p.Foresee(f)
 	line := f.String()
 	if !hasSupervisor(p.world) {
 		f.Step = withoutKubernetes(f.Step)
@@ -183,6 +193,7 @@ func (p *Plan) cancelTimers(which func(t *timer) bool) {
 // have an event for it in the run, write w.At(t, faults.StopText, plan.Stop).
 func (p *Plan) Stop() {
 	p.stopped = true
+	p.mail.stop()
 	if p.watcher != nil {
 		p.watcher.stop()
 	}

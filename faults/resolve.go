@@ -36,6 +36,8 @@ type resolved struct {
 	action Action // rewritten to name these nodes
 	groups [][]string
 	links  []Link
+
+	message Sent // of a move
 }
 
 func newResolver(c Cluster, r *sim.Rand) *resolver {

@@ -176,6 +176,10 @@ func (r *faultRun) runFor(step Step, s *scope, duration time.Duration, end func(
 // run applies the action. If the current event has the same text, it uses that event. Otherwise it
 // adds one that names the nodes.
 func (a Action) run(r *faultRun, s *scope, then func(done bool)) {
+	if a.isMove() {
+		a.runMove(r, s, then)
+		return
+	}
 	if a.Target.isThere() {
 		if a.Target = r.previous; len(a.Target.Groups) == 0 {
 			r.skip(a.Name+" "+there, "the previous action was skipped", then)

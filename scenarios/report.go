@@ -91,6 +91,7 @@ type Report struct {
 	dense     bool // they come from a dense storm
 	omitted   int  // lines of the timeline, see condensed
 	history   checker.History
+	moveNotes []string
 	forgot    bool   // the history lacks operations, see [Options.Forget]
 	eventHash uint64 // of the events alone, see sim.World.Hash
 	breaches  []Breach
@@ -213,6 +214,7 @@ func (r *Run) Judge(out sim.Outcome) *Report {
 		r.count(rep)
 	}
 	r.identify(rep)
+	r.noteMoves(rep)
 	if place := (&crash.Panic{Message: rep.Reason, Stack: rep.Stack}).InEngine(); place != "" {
 		rep.Notes = append(rep.Notes, "Orrery itself panicked, at "+place+": unless the system passed it nil, please report this bug")
 	}

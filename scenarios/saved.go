@@ -22,6 +22,9 @@ func (r *Run) Saved() *Scenario {
 	}
 	s.fixed, s.drawn, s.moved, s.replacement = nil, nil, 0, nil
 	s.Faults, s.Storm = r.Schedule(), nil // the schedule includes the faults of the storm
+	if r.nameMessages(s.Faults) {
+		s.identity.hash = ""
+	}
 	return &s
 }
 

@@ -8,40 +8,22 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/tui"
 	"github.com/orrery-sim/orrery/tui/play"
 )
 
-func TestChangesLeaveOutDisplacedMoves(t *testing.T) {
-	dir, text := t.TempDir(), kiosk+"faults: ['at 1s: hold message 70']\n"
-	byHand := faults.Schedule{faults.MustParse("at 1.8s: drop message 900")}
-	p := open(t, play.Script{Scenario: load(t, write(t, dir, text)), Acts: byHand}, dir, "1.5s", 100, 24)
-	edit := func(text string) *person {
-		write(t, dir, text)
-		p.send(tui.Poll())
-		return p.wait()
-	}
-	has := func(want int) {
-		t.Helper()
+func TestMovesAfterAChange(t *testing.T) {
+	const move = "hold message 7th Decide from n2 to n1"
+	p := open(t, play.Script{Scenario: load(t, "commit/calm"), Seed: 1, For: 2 * time.Second}, "", "1.011s", 140, 30)
+	p.keys("m", "down", "h").wait().sees(move, "held").lacks("skipped")
+	change := func(fault string) *person {
 		runs, _ := p.m.Runs()
 		script := runs[0].Script()
-		if all := append(script.Lines(), string(script.Base().YAML())); strings.Count(strings.Join(all, ""), " message ") != want {
-			t.Errorf("expected %d moves in %q", want, all)
-		}
+		script.Acts = append(faults.Schedule{faults.MustParse(fault)}, script.Acts...)
+		p.m.Change(script, fault)
+		return p.wait()
 	}
-	edit(text + "# a comment\n").sees("edit of open.yaml").lacks("left out")
-	has(2)
-	p.keys("a", "crash catalog", "enter").wait().sees("1 move left out, since messages get new numbers", "u undoes at 1.5s")
-	has(1)
-	p.keys("u").wait()
-	edit(strings.Replace(text, "50/s", "none", 1)).sees("2 moves left out", "u undoes edit of open.yaml")
-	has(0)
-	edit(strings.Replace(text, "50/s", "80/s", 1)).lacks("left out")
-	has(0)
-	p.keys("u", "u").wait()
-	has(2)
-	p.keys(":", "settings", "enter", "enter", "ctrl+u", "2", "enter").wait().sees("seed 2", "2 moves left out")
-	has(0)
+	change("at 0s: delay 5ms all").sees(move).lacks("skipped")
+	change("at 0s: crash n2").sees(move + " was skipped: n2 sent no such message to n1")
 }
 
 func TestNoMovesAfterTheFaults(t *testing.T) {

@@ -58,8 +58,7 @@ func (m *Model) breakSomething() {
 	for i, f := range run.Script().Acts {
 		if f.For == 0 && f.At <= run.At() {
 			list = append(list, screen.Command{Name: "end " + f.Step.String(), Help: "end the fault of " + draw.Seconds(f.At), Do: func() {
-				before := run.Script()
-				m.Fail(m.changedFrom(before, "ended: "+f.Step.String(), run.End(i)))
+				m.Fail(m.undoable("ended: "+f.Step.String(), run.End(i)))
 			}})
 		}
 	}
@@ -101,7 +100,7 @@ func (m *Model) messageMoves() (list []screen.Command) {
 	for _, pending := range tray.Standstill(m, at).Tray() {
 		for _, move := range pending.Moves {
 			if pending.ID == message.Send {
-				name := fmt.Sprintf("%s message %d", move, pending.ID)
+				name := pending.Action(move).Name
 				help := fmt.Sprintf("%s to %s: %s", pending.Name, pending.To, tray.Help[move])
 				list = append(list, screen.Command{Name: name, Help: help, Do: func() { tray.Make(m, at, move, pending) }})
 			}
@@ -130,9 +129,8 @@ func (m *Model) parseFault(text string) (string, error) {
 
 // do begins a fault now.
 func (m *Model) do(fault string) {
-	before := m.run().Script()
 	err := m.run().Do(fault)
-	m.Fail(m.changedFrom(before, "at "+draw.Seconds(m.run().At())+": "+fault, err))
+	m.Fail(m.undoable("at "+draw.Seconds(m.run().At())+": "+fault, err))
 }
 
 // undo takes back the last change; redo makes it again.

@@ -187,7 +187,7 @@ func (m *Model) runEdited(s *scenarios.Scenario) error {
 	if len(script.Knobs) < len(old.Knobs) || len(script.Acts) < len(old.Acts) {
 		did += "; some changes by hand no longer fit, and are left out"
 	}
-	return m.changedFrom(old, did, err)
+	return m.undoable(did, err)
 }
 
 // keptChanges returns a script for a new version of its scenario. A setting that the file has changed wins over one
@@ -206,7 +206,7 @@ func keptChanges(script play.Script, s *scenarios.Scenario) play.Script {
 	}
 	script.Scenario, script.Off = s, nil
 	for i, f := range s.Faults {
-		if scene.Has(disabled, f) {
+		if slices.ContainsFunc(disabled, func(other faults.Fault) bool { return other.String() == f.String() }) {
 			script = script.Switch(i)
 		}
 	}

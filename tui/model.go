@@ -320,6 +320,9 @@ func (m *Model) Canvas() *draw.Canvas {
 	} else {
 		m.status(c)
 		lines, inks := m.mistakeLines()
+		if lines == nil {
+			lines, inks = m.moveLines()
+		}
 		m.screens[m.shown].Draw(c.Part(0, 1, m.width, m.height-2))
 		below := c.Part(0, m.height-1-len(lines), m.width, len(lines))
 		below.Fill(' ', draw.Plain)
@@ -335,6 +338,24 @@ func (m *Model) Canvas() *draw.Canvas {
 		d.draw(c)
 	}
 	return c
+}
+
+// moveLines returns the first note about moves that were skipped or may have hit other messages, or nothing.
+func (m *Model) moveLines() (lines []string, inks []draw.Ink) {
+	report := m.run().Report()
+	if report == nil || len(report.MoveNotes()) == 0 {
+		return nil, nil
+	}
+	notes := report.MoveNotes()
+	text := "! " + notes[0]
+	if len(notes) > 1 {
+		text += fmt.Sprintf(" (and %d more)", len(notes)-1)
+	}
+	lines = draw.Wrap(text, m.width-2)
+	if m.notice != "" {
+		lines = append(lines, "") // for the notice
+	}
+	return lines, slices.Repeat([]draw.Ink{draw.Warn}, len(lines))
 }
 
 // drawNotice draws the result of the last key above the last line.

@@ -11,8 +11,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/sim/record"
 	"github.com/orrery-sim/orrery/tui/compare"
 	"github.com/orrery-sim/orrery/tui/debug"
@@ -85,27 +83,15 @@ func (m *Model) together() {
 
 // Change implements [screen.Player].
 func (m *Model) Change(script play.Script, did string) {
-	before := m.run().Script()
-	m.Fail(m.changedFrom(before, did, m.run().Change(script, did)))
+	m.Fail(m.undoable(did, m.run().Change(script, did)))
 }
 
-// changedFrom shows a change of the active run that can be undone, or returns its error. It tells of moves that the session
-// has left out.
-func (m *Model) changedFrom(before play.Script, did string, err error) error {
-	if err != nil {
-		return err
-	}
-	after := m.run().Script()
-	moves := scene.Displaced(
-		scene.Plan{Scenario: before.Base(), Options: before.Options()}, scene.Plan{Scenario: after.Base(), Options: after.Options()},
-	)
-	isDeleted := func(f faults.Fault) bool { return !scene.Has(before.Acts, f) && !scene.Has(after.Scenario.Faults, f) } // from the file
-	if moves = slices.DeleteFunc(moves, isDeleted); len(moves) > 0 {
-		m.changed(scene.LeftOut(len(moves))+"   (u undoes "+did+")", nil)
-	} else {
+// undoable shows a change of the active run that can be undone, or returns its error.
+func (m *Model) undoable(did string, err error) error {
+	if err == nil {
 		m.changed(did+"   (u undoes it)", nil)
 	}
-	return nil
+	return err
 }
 
 // changed shows the result of a change of the active run.

@@ -23,25 +23,21 @@ func shortened(t *testing.T, name, old, run string) (*session, Ask) {
 	return s, a
 }
 
-func TestChangesLeaveOutDisplacedMoves(t *testing.T) {
-	const inText, byHand = "at 1s: hold message 70", "at 2s: drop message 900"
-	s, before := newSession(), turnedAway(t)
-	before.Text, before.Faults = strings.Replace(before.Text, "\nfaults:\n", "\nfaults:\n  - "+inText+"\n", 1), []string{byHand}
-	after := before
-	after.Text += "# a comment\n"
-	if c := answer[carried](t, s, query{Carry: &carry{before, after}}); c.Note != "" {
-		t.Errorf("a comment gives %+v", c)
+func TestMovesAfterAChange(t *testing.T) {
+	const at, move = 1011 * time.Millisecond, "hold message 7th Decide from n2 to n1"
+	s, a := shortened(t, "commit/calm", "run: 10s", "run: 2s")
+	decide := answer[*moment](t, s, query{About: &a, Tray: &trayQuery{at}}).Pending[1]
+	made := answer[*moved](t, s, query{About: &a, Move: &moveQuery{at, scene.Hold, decide.ID}}).Fault
+	if !strings.HasSuffix(made, move) {
+		t.Errorf("the move is %q, expected %q", made, move)
 	}
-	after.Faults = []string{byHand, "at 1.5s: crash api"}
-	c := answer[carried](t, s, query{Carry: &carry{before, after}})
-	if !slices.Equal(c.Faults, after.Faults[1:]) || c.Text != "" || !strings.HasPrefix(c.Note, "1 move left out") {
-		t.Errorf("a fault between the moves gives %+v", c)
+	a.Faults = []string{made, "at 0s: delay 5ms all"}
+	if end := run(t, s, a); end.Moves != nil || end.Report.Actions != 2 {
+		t.Errorf("with another timing, %d of 2 faults began, with the notes %q", end.Report.Actions, end.Moves)
 	}
-	after.Seed = 2
-	c = answer[carried](t, s, query{Carry: &carry{before, after}})
-	rest, err := scene.Parse(s.systems, "rest.yaml", []byte(c.Text))
-	if err != nil || len(rest.Faults) != 1 || !strings.Contains(c.Text, "# - "+inText) || !strings.HasPrefix(c.Note, "2 moves left out") {
-		t.Errorf("another seed gives %+v: %v", c, err)
+	a.Faults = []string{made, "at 0s: crash n2"}
+	if notes := run(t, s, a).Moves; len(notes) != 1 || !strings.HasSuffix(notes[0], move+" was skipped: n2 sent no such message to n1") {
+		t.Errorf("without its sender, the move has the notes %q", notes)
 	}
 }
 

@@ -27,6 +27,8 @@ type End struct {
 	Answers []int             `json:"answers"` // that clients got in each interval
 	Stale   []int64           `json:"stale"`   // when stale reads returned
 
+	Moves []string `json:"moves,omitempty"` // notes about moves that were skipped, or may have hit other messages
+
 	Pictures *pictures `json:"pictures,omitempty"` // for the page alone
 
 	Lesson []scenarios.Shown `json:"lesson,omitempty"` // what the run says about each step of its scenario's lesson
@@ -66,6 +68,7 @@ func (r *recorder) end(report *scenarios.Report) (*End, error) {
 	_ = report.WriteText(&text) // a strings.Builder takes everything
 	e := &End{Version: record.Version(), Report: report, Text: text.String(), Faults: faultsOf(r.scene), Stale: []int64{}}
 	e.Every, e.Answers = answers(report.History().Ops, report.At)
+	e.Moves = report.MoveNotes()
 	e.Lesson = shown(r.run.Scenario, report)
 	if report.Hash != "" { // else a process hung, and the record ends in the middle of something
 		e.Story = r.story(report)

@@ -15,7 +15,6 @@ type query struct {
 	Request
 	Open    *Ask              `json:"open"`    // a checked
 	Rewrite *rewrite          `json:"rewrite"` // the text of a scenario
-	Carry   *carry            `json:"carry"`   // a carried
 	Import  map[string][]byte `json:"import"`  // the text of a scenario, from the contents of files
 	Course  *courseQuery      `json:"course"`  // unfinished views, then the whole one
 
@@ -43,8 +42,6 @@ func (s *session) answer(q query, send func(part any)) (any, error) {
 		return check(s.systems, *q.Open), nil
 	case q.Rewrite != nil:
 		return q.Rewrite.text(s.systems)
-	case q.Carry != nil:
-		return q.Carry.over(s.systems)
 	case q.Import != nil:
 		return draft(s.systems, q.Import)
 	case q.Course != nil:

@@ -195,37 +195,19 @@ func TestKeyboard(t *testing.T) {
 	b.see(editor, "clients: 24")
 }
 
-// TestMovesAfterAChange: a move leaves the text or the link if it could hit another message, and Undo brings it back.
-func TestMovesAfterAChange(t *testing.T) {
-	const move = "at 1.011001s: hold message 5747"
+// TestMovesStay: a move stays in the link and in the text, and the page says when it finds no message.
+func TestMovesStay(t *testing.T) {
+	const move = "at 1.011001s: hold message 7th Decide from n2 to n1"
 	b := visit(t, "#/story?run=commit/calm&format=1&fault="+url.QueryEscape(move))
 	b.wait(ready)
-	moved := b.hash()
-	b.click("#settings button", "+")
-	if b.see("#note", "1 move left out"); b.text("#changes") != "" {
-		t.Errorf("seed 2 has the changes %q", b.text("#changes"))
+	if note := b.text("#note"); note != "" {
+		t.Errorf("a move that finds its message has the note %q", note)
 	}
-	b.click("#note button", "Undo")
-	b.see("#changes", move)
-
 	b.click("#tabs a", "Workbench")
 	b.see(editor, move)
-	b.replace(editor, "Each transaction", "Every transaction")
-	if b.see("#shows", "Every"); b.hash() != moved {
-		t.Error("another description has changed the run")
-	}
-	b.replace(editor, "clients: 5", "clients: 6")
-	b.see(".status", "1 move left out")
-	b.see(editor, "# 1 move left out")
-	const beforeCursor = `{ const area = document.querySelector('textarea'); area.value.slice(0, area.selectionStart) }`
-	if got := b.eval(beforeCursor); !strings.HasSuffix(got, "clients: 6") || strings.Contains(b.text("#whole"), "message 5747") {
-		t.Errorf("the cursor stands after %q, and the report is:\n%s", got, b.text("#whole"))
-	}
-	b.click(".status button", "Undo")
-	b.see(editor, "clients: 5")
-	b.see("#whole", moved)
-	b.replace(editor, "scenario: calm", "scenario: calm\nseed: 2")
-	b.see(".status", "1 move left out")
+	b.replace(editor, "every: 50ms", "every: 50s")
+	b.see("#note", "Decide from n2 to n1 was skipped")
+	b.see(editor, move)
 
 	b.follow("#/story?run=queue/peak&format=1&at=5", "queue/peak")
 	b.click("#pictures button", "Machines")

@@ -7,46 +7,39 @@ import (
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
-	"github.com/orrery-sim/orrery/sim"
 )
 
-// A fault such as "hold message 8112" names an event. After any change, that number means another event. So the
-// search replaces the fault by one on the link of that message.
+// A move such as "hold message 17th Vote from n1 to n2" counts messages, so it misses its message when the search removes
+// clients or servers. So the search replaces the move by a fault on the link of that message.
 
-// message is a message that a fault names.
+// message is a message that a move has acted on.
 type message struct {
 	from, to string
 	sent     time.Duration
 }
 
-// eventsIn returns the numbers of events that faults name.
-func eventsIn(schedule ...faults.Fault) []uint64 {
-	var events []uint64
-	for _, f := range schedule {
-		mapActs(f.Step, func(a faults.Action) faults.Action {
-			if len(a.Amounts) > 0 && a.Amounts[0].Unit == faults.Event {
-				events = append(events, uint64(a.Amounts[0].N))
-			}
-			return a
-		})
-	}
-	return events
+// namesEvent reports whether a fault depends on the exact events of a run: it is a move, or has the number of an event.
+func namesEvent(f faults.Fault) bool {
+	names := len(f.Moves()) > 0
+	mapActs(f.Step, func(a faults.Action) faults.Action {
+		names = names || len(a.Amounts) > 0 && a.Amounts[0].Unit == faults.Event
+		return a
+	})
+	return names
 }
 
-func (f *found) namesEvents() bool { return len(eventsIn(f.scenario.Faults...)) > 0 }
+func (f *found) namesEvents() bool { return slices.ContainsFunc(f.scenario.Faults, namesEvent) }
 
-// watchMessages returns a map that the run fills with the messages that its faults name.
-func watchMessages(w *sim.World, schedule faults.Schedule) map[uint64]message {
-	events := eventsIn(schedule...)
-	if len(events) == 0 {
-		return nil
-	}
-	messages := map[uint64]message{}
-	w.Observe(sim.ObserverFunc(func(e *sim.Event) {
-		if e.Kind == sim.KindSend && slices.Contains(events, e.Number) {
-			messages[e.Number] = message{e.Node, e.Peer, e.At}
+// movedMessages returns the messages that the faults of a run have moved, by the text of the fault.
+func movedMessages(run *scenarios.Run, schedule faults.Schedule) map[string]message {
+	messages := map[string]message{}
+	for _, f := range schedule {
+		for _, move := range f.Moves() {
+			if sent, ok := run.Faults.Moved(move); ok {
+				messages[f.String()] = message{sent.Message.From, sent.Message.To, sent.At}
+			}
 		}
-	}))
+	}
 	return messages
 }
 
@@ -54,9 +47,9 @@ func watchMessages(w *sim.World, schedule faults.Schedule) map[uint64]message {
 func (f *found) withoutEvents() faults.Schedule {
 	var schedule faults.Schedule
 	for _, fault := range f.scenario.Faults {
-		if events := eventsIn(fault); len(events) == 0 {
+		if !namesEvent(fault) {
 			schedule = append(schedule, fault)
-		} else if m, sent := f.messages[events[0]]; sent {
+		} else if m, sent := f.messages[fault.String()]; sent {
 			schedule = append(schedule, m.onLink(fault)...)
 		}
 	}
@@ -65,14 +58,18 @@ func (f *found) withoutEvents() faults.Schedule {
 }
 
 // replaceEvents removes or replaces the faults that name events, one at a time. It begins with the last, so that
-// the other numbers keep their meaning.
+// the others still hit their messages.
 func (t *thinner) replaceEvents() {
 	const tries = 20
 	for try := 0; try < tries && t.best.namesEvents() && !t.spent(); try++ {
-		schedule, last := t.best.scenario.Faults, slices.Max(eventsIn(t.best.scenario.Faults...))
-		i := slices.IndexFunc(schedule, func(f faults.Fault) bool { return slices.Contains(eventsIn(f), last) })
+		schedule, i := t.best.scenario.Faults, -1
+		for k, f := range schedule {
+			if namesEvent(f) && (i < 0 || f.At >= schedule[i].At) {
+				i = k
+			}
+		}
 		var instead faults.Schedule
-		if m, sent := t.best.messages[last]; sent && try > 0 {
+		if m, sent := t.best.messages[schedule[i].String()]; sent && try > 0 {
 			instead = m.onLink(schedule[i])
 		}
 		if len(instead) > 0 && try > 1 { // a link releases its messages with other latencies

@@ -17,6 +17,7 @@ import (
 func (s *search) shrink() {
 	s.try(s.only(s.best.scenario))
 	if s.best.namesEvents() {
+		s.edit(func(c *scenarios.Scenario) { c.Faults = slices.Clone(s.best.saved.Faults) }) // with messages in place of numbers
 		s.edit(func(c *scenarios.Scenario) { c.Faults = s.best.withoutEvents() })
 	}
 	s.earliestSeed()

@@ -40,7 +40,7 @@ type found struct {
 	reason   string
 	status   sim.Status
 	failedAt time.Duration      // when the failure was certain
-	messages map[uint64]message // that its faults name
+	messages map[string]message // see movedMessages
 	suspects []sim.Stalled      // see aimStalls
 }
 
@@ -54,7 +54,7 @@ func (s *search) begin() (Size, error) {
 	}
 	defer run.Close()
 	saved := run.Saved()
-	messages, cutShort := watchMessages(run.World, saved.Faults), watchShutdowns(run.World, saved.Faults)
+	cutShort := watchShutdowns(run.World, saved.Faults)
 	report := s.execute(run)
 	if err := s.ctx.Err(); err != nil {
 		return Size{}, err
@@ -65,7 +65,7 @@ func (s *search) begin() (Size, error) {
 		s.storm = run.Scenario
 	}
 	if s.c.Check == "" && s.target != "" || fails(report, s.target) {
-		s.accept(saved, run, report, messages)
+		s.accept(saved, run, report)
 		return s.best.size, nil
 	}
 	// Another check may have ended the run before the required one could fail.
@@ -117,11 +117,11 @@ func (s *search) try(c *scenarios.Scenario) bool {
 	if s.promised && !s.isPromised(run) {
 		return false
 	}
-	messages, cutShort := watchMessages(run.World, c.Faults), watchShutdowns(run.World, c.Faults)
+	cutShort := watchShutdowns(run.World, c.Faults)
 	report := s.execute(run)
 	ok := s.ctx.Err() == nil && fails(report, s.target) && (s.cutShort || !*cutShort)
 	if ok {
-		s.accept(c, run, report, messages)
+		s.accept(c, run, report)
 	}
 	s.showProgress()
 	return ok
@@ -155,12 +155,12 @@ func (s *search) trySeeds(c *scenarios.Scenario) bool {
 	return false
 }
 
-func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.Report, messages map[uint64]message) {
+func (s *search) accept(c *scenarios.Scenario, run *scenarios.Run, r *scenarios.Report) {
 	log := slices.Clone(run.Faults.Log())
 	s.seen[string(c.YAML())] = true
 	s.best = found{
 		scenario: c, saved: run.Saved(), log: log, reason: r.Reason, status: r.Outcome(), failedAt: failedAt(r, s.target),
-		messages: messages, suspects: suspectsOf(r, s.target),
+		messages: movedMessages(run, c.Faults), suspects: suspectsOf(r, s.target),
 	}
 	s.best.size = Size{
 		Faults: len(c.Faults), Acts: acts(log), Nodes: c.Nodes, Clients: c.Workload.Clients, Keys: c.Workload.Keys,

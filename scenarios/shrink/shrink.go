@@ -16,7 +16,7 @@
 // hidden. So shrink also tries a few other seeds.
 //
 // A dense storm has too many faults for these steps, so a random search thins it first. That search also
-// replaces faults that name events, such as "hold message 8112", by faults on links.
+// replaces moves, such as "hold message 17th Vote from n1 to n2", by faults on links.
 //
 // The result depends only on the scenario and the options. It is small, but not always the
 // smallest possible.
@@ -138,7 +138,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	}
 	r.name(c.Scenario, c.Options, s.best.status)
 	if s.best.namesEvents() {
-		r.Scenario.Shows += " It still names messages by number, which any change of the system can move."
+		r.Scenario.Shows += " It still moves single messages, which it can miss after a change of the system."
 	}
 	return r, nil
 }

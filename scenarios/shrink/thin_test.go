@@ -91,9 +91,11 @@ func TestResultNamesNoEvent(t *testing.T) {
 		if calm, _ := (scenarios.Sweep{Scenario: s}).Once(1, nil); calm.Failed {
 			t.Fatal(calm.Reason)
 		}
-		s.Faults = faults.Schedule{faults.MustParse(fmt.Sprintf("at 1.000001s %s message %d", action, sent))}
-		if left := shrunk(t, s).Scenario.Faults; len(left) != 1 || left[0].Step.String() != want {
-			t.Errorf("left is %v, expected %s", left, want)
+		for _, message := range []string{fmt.Sprint(sent), "1st string from n1 to n2"} {
+			s.Faults = faults.Schedule{faults.MustParse(fmt.Sprintf("at 1.000001s %s message %s", action, message))}
+			if left := shrunk(t, s).Scenario.Faults; len(left) != 1 || left[0].Step.String() != want {
+				t.Errorf("left of message %s is %v, expected %s", message, left, want)
+			}
 		}
 	}
 }

@@ -126,9 +126,9 @@ var effects = map[string]string{
 	"cores":              "The number of cores falls to $1 on $nodes",
 	"stress":             "Other programs keep cores of $nodes busy",
 	"certificate-expiry": "The certificate of $nodes expires",
-	"drop message":       "The network loses message $1",
-	"deliver message":    "The network delivers message $1 at once",
-	"hold message":       "The network holds back message $1",
+	"drop message":       "The network loses $message",
+	"deliver message":    "The network delivers $message at once",
+	"hold message":       "The network holds back $message",
 	"reseed":             "Chance takes another course",
 	"do":                 "An operator runs $command",
 }
@@ -153,8 +153,8 @@ func (d *draft) effect(f *fault) string {
 			return f.Word
 		case name == "command":
 			return f.Word + " " + target
-		case name == "1" && strings.HasSuffix(f.Name, " message"):
-			return d.message(uint64(f.Amounts[0].N))
+		case name == "message":
+			return d.message(f.Action)
 		case name == "1":
 			return f.Amounts[0].String()
 		case name == "is" && (len(nodes) > 1 || target == "all"):
@@ -199,11 +199,17 @@ func (d *draft) earlier(f *fault) (n int) {
 }
 
 // message names the message that an event has sent: "18 (Write from n2 to n3)".
-func (d *draft) message(send uint64) string {
-	if e, ok := d.run.Event(send); ok && e.Kind == sim.KindSend {
-		return fmt.Sprintf("%d (%s from %s to %s)", send, messageName(&e), e.Node, e.Peer)
+func (d *draft) message(move faults.Action) string {
+	if m := move.Message; m.Nth > 0 {
+		return "the " + m.String()
+	} else if len(move.Amounts) == 0 {
+		return "a message " + m.String()
 	}
-	return fmt.Sprint(send)
+	send := uint64(move.Amounts[0].N)
+	if e, ok := d.run.Event(send); ok && e.Kind == sim.KindSend {
+		return fmt.Sprintf("message %d (%s from %s to %s)", send, messageName(&e), e.Node, e.Peer)
+	}
+	return fmt.Sprint("message ", send)
 }
 
 // wasHeld reports whether a fault held a message back before an event. Such a message is late, even if it is dropped

@@ -22,6 +22,7 @@ type chunk struct {
 	flying []*Message    // in flight at the keyframe, in the order in which they were sent
 	hash   uint64        // of the run after the first event
 	at     time.Duration // of the first event
+	sent   []uint32      // the number of messages after the first event, by Run.routes
 	peaks  []change      // once events were dropped: the states with the longest queues
 	used   uint64        // Run.looks at the last read
 

@@ -39,6 +39,7 @@ func (rec *recorder) copyFrom(base *Run, upTo uint64) {
 	}
 	rec.copied = upTo
 	r.nodes, r.index, r.procs, r.procID = base.nodes, maps.Clone(base.index), slices.Clone(base.procs), maps.Clone(base.procID)
+	r.routes = maps.Clone(base.routes) // the copied chunks count by these
 	r.events, r.now = upTo, base.timeOf(upTo)
 	rec.copyChunks(base, upTo)
 	last := r.chunks[len(r.chunks)-1]

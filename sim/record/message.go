@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/sim"
@@ -14,6 +15,7 @@ type Message struct {
 	Answer   bool // the reply to Call
 	Call     uint64
 	Body     any
+	Nth      int // among the messages with this [Name] from From to To, from 1; 0 in a record with Options.From
 
 	End   uint64        // the event that ended it: a delivery, loss or refusal; 0 while it is in flight
 	Ended time.Duration // the time of End
@@ -40,7 +42,9 @@ func (m *Message) end(number uint64, x *entry) {
 
 // sent returns the message that an entry has sent, without its end.
 func (x *entry) sent(send uint64) Message {
-	return Message{Send: send, From: int(x.node), To: int(x.peer), Sent: x.at, Answer: x.answer, Call: uint64(x.call), Body: x.body}
+	return Message{
+		Send: send, From: int(x.node), To: int(x.peer), Sent: x.at, Answer: x.answer, Call: uint64(x.call), Body: x.body, Nth: int(x.nth),
+	}
 }
 
 // Message returns the message that an event has sent, and what became of it. It returns false if the
@@ -83,4 +87,43 @@ func (r *Run) SendOf(number uint64) uint64 {
 		return uint64(x.message)
 	}
 	return 0
+}
+
+// route is a kind of message on a link.
+type route struct{ from, to, name string }
+
+// counter returns the number of messages so far that are like the one which an event sends. It returns nil for other
+// events, and if the record does not see all messages.
+func (w *watcher) counter(e *sim.Event) *uint32 {
+	r := w.run
+	if e.Kind != sim.KindSend || r.options.From > chunkSize {
+		return nil
+	}
+	key := route{e.Node, e.Peer, Name(e.Body)}
+	i, known := r.routes[key]
+	if !known {
+		i = len(r.routes)
+		r.routes[key] = i
+	}
+	for len(w.sent) <= i {
+		w.sent = append(w.sent, 0)
+	}
+	return &w.sent[i]
+}
+
+// count gives the message of an event its [Message.Nth].
+func (w *watcher) count(e *sim.Event) {
+	w.nth = 0
+	if n := w.counter(e); n != nil {
+		*n++
+		w.nth = *n
+	}
+}
+
+// countFrom goes on counting at the first event of a chunk, which the chunk has counted already.
+func (w *watcher) countFrom(c *chunk, e *sim.Event) {
+	w.sent, w.nth = slices.Clone(c.sent), 0
+	if n := w.counter(e); n != nil {
+		w.nth = *n
+	}
 }

@@ -41,6 +41,7 @@ func New(o Options) *Run {
 		o.Events = Budget
 	}
 	r := &Run{options: o, index: map[string]int16{}, procs: []string{""}, procID: map[string]uint32{"": 0}}
+	r.routes = map[route]int{}
 	r.recorder = &recorder{watcher: watcher{run: r}, tree: NewTree(depth, r.isClient), flying: map[uint64]*Message{}}
 	if o.From > chunkSize {
 		if o.Base != nil || o.Replay != nil {
@@ -104,6 +105,7 @@ func (rec *recorder) Event(e *sim.Event) {
 	if e.Number <= rec.copied {
 		r.mu.Lock()
 		defer r.mu.Unlock()
+		rec.count(e)
 		rec.compare(e)
 		return
 	}
@@ -112,6 +114,7 @@ func (rec *recorder) Event(e *sim.Event) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	rec.count(e)
 	rec.append(e)
 }
 
@@ -181,7 +184,7 @@ func (rec *recorder) chunk(e *sim.Event) *chunk {
 		return r.chunks[k]
 	}
 	c := &chunk{begin: e.Number, states: slices.Clone(rec.states), hash: rec.world.Hash(), at: e.At, entries: make([]entry, 0, chunkSize), contexts: make([]context, 0, chunkSize)}
-	c.links = maps.Clone(rec.links)
+	c.links, c.sent = maps.Clone(rec.links), slices.Clone(rec.sent)
 	for send, m := range rec.flying { // order-free: sorted below
 		if m == nil {
 			sent := r.chunks[k-1].entries[(send-1)%chunkSize].sent(send)
@@ -205,6 +208,9 @@ type watcher struct {
 	states []*State // the latest
 	dirty  []int16  // nodes that may have changed since
 	step   uint64   // the first event of the current instant
+
+	sent []uint32 // the number of messages, by Run.routes
+	nth  uint32   // of the current event
 }
 
 // enter starts to watch a world. All nodes are new.
@@ -257,7 +263,7 @@ func (w *watcher) entry(e *sim.Event) entry {
 	return entry{
 		at: e.At, since: e.Since, arg: e.Arg, text: e.Text, body: e.Body, cause: uint32(e.Cause), message: uint32(e.Message),
 		procID: e.ProcID, born: uint32(e.Born), span: uint32(e.Span), call: uint32(e.Call), proc: w.run.proc(e.Proc),
-		node: w.id(e.Node), peer: w.id(e.Peer), kind: e.Kind, answer: e.Answer,
+		node: w.id(e.Node), peer: w.id(e.Peer), kind: e.Kind, answer: e.Answer, nth: w.nth,
 	}
 }
 

@@ -248,12 +248,13 @@ func (p *replay) Event(e *sim.Event) {
 	r := p.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	p.count(e)
 	if p.begins(e) {
 		p.instant(e.Number - 1)
 	}
 	k := chunkOf(e.Number)
 	if e.Number == first(k) {
-		p.reach(k)
+		p.reach(k, e)
 	}
 	if c := p.filled(k); c != nil {
 		p.add(c, e)
@@ -263,7 +264,7 @@ func (p *replay) Event(e *sim.Event) {
 }
 
 // reach compares the replay with the run at the first event of a chunk, and starts to record it.
-func (p *replay) reach(k int) {
+func (p *replay) reach(k int, e *sim.Event) {
 	r := p.run
 	if k >= len(r.chunks) {
 		return
@@ -273,6 +274,7 @@ func (p *replay) reach(k int) {
 		r.replay.broken = true
 		r.err = fmt.Errorf("the run is not repeatable: the replay differs at event %d", first(k))
 	}
+	p.countFrom(c, e)
 	p.states = slices.Clone(c.states)
 	for len(p.states) < len(p.nodes) {
 		p.states = append(p.states, nil)

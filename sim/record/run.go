@@ -24,6 +24,7 @@ type Run struct {
 	mu     sync.Mutex // guards all below
 	nodes  []Node
 	index  map[string]int16 // of nodes
+	routes map[route]int    // numbers them from 0
 	procs  []string
 	procID map[string]uint32 // index in procs
 	chunks []*chunk
@@ -57,6 +58,7 @@ type entry struct {
 	cause   uint32
 	message uint32
 	end     uint32 // of a send: the event that ended the message, if that is in the same chunk
+	nth     uint32 // of a send: see Message.Nth
 	born    uint32
 	span    uint32
 	call    uint32

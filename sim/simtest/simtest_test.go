@@ -158,6 +158,7 @@ func TestChild(t *testing.T) {
 			t.Settle(time.Second)
 		},
 		"loses writes": registers(true),
+		"counts":       counts,
 	} {
 		t.Run(name, func(t *testing.T) { simtest.Run(t, body) })
 	}
@@ -259,6 +260,33 @@ func TestFlags(t *testing.T) {
 		if out, passed := again(t, test, flag); passed || !strings.Contains(out, want) {
 			t.Errorf("%s: no %q in\n%s", flag, want, out)
 		}
+	}
+}
+
+// counts sends the numbers from 1 on, one each second, and lets time pass in two steps.
+func counts(t *simtest.T) {
+	w := t.New(sim.Config{})
+	w.Node("a", func(p *sim.Proc) {
+		for n := 1; ; n++ {
+			p.Send("b", n)
+			p.Sleep(time.Second)
+		}
+	})
+	w.Node("b", func(p *sim.Proc) { p.Handle(func(*sim.Proc, sim.Message) {}) })
+	w.Observe(sim.ObserverFunc(func(e *sim.Event) {
+		if e.Kind == sim.KindDrop {
+			fmt.Println("lost", e.Body)
+		}
+	}))
+	t.Advance(1500 * time.Millisecond)
+	t.Advance(5 * time.Second)
+}
+
+// TestMoveCountsFromTheBeginning gives a move that is installed only after two messages have passed.
+func TestMoveCountsFromTheBeginning(t *testing.T) {
+	out, _ := again(t, "counts", "-sim.seed=1", "-sim.faults=at 2500ms: drop message 4th int from a to b")
+	if !strings.Contains(out, "lost 4") {
+		t.Errorf("the fourth message is not lost:\n%s", out)
 	}
 }
 

@@ -94,6 +94,9 @@ func (t *T) schedule(before time.Duration) {
 	var later faults.Schedule
 	for _, f := range t.pending {
 		if f.At >= before {
+			if len(f.Moves()) > 0 {
+				w.faultPlan().Foresee(f)
+			}
 			later = append(later, f)
 			continue
 		}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/faults"
-	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 )
 
@@ -117,20 +116,6 @@ func (s Script) Switch(fault int) Script {
 	}
 	return s
 }
-
-// withoutDisplaced leaves out the moves of an earlier script that could hit other messages now.
-func (s Script) withoutDisplaced(before Script) Script {
-	moves := scene.Displaced(before.plan(), s.plan())
-	s.Acts = slices.DeleteFunc(slices.Clone(s.Acts), func(f faults.Fault) bool { return scene.Has(moves, f) })
-	for i, f := range s.Scenario.Faults {
-		if scene.Has(moves, f) && !slices.Contains(s.Off, i) {
-			s = s.Switch(i)
-		}
-	}
-	return s
-}
-
-func (s Script) plan() scene.Plan { return scene.Plan{Scenario: s.Base(), Options: s.Options()} }
 
 // Turn sets a knob.
 func (s Script) Turn(knob, value string) Script {

@@ -190,7 +190,7 @@ func (s *Session) changeAt(at time.Duration, script Script, did string) error {
 	return err
 }
 
-// Change goes on with another script. Like every change, it leaves out the moves with single messages that could now hit others.
+// Change goes on with another script.
 func (s *Session) Change(script Script, did string) error {
 	if err := script.Check(); err != nil {
 		return err
@@ -200,7 +200,7 @@ func (s *Session) Change(script Script, did string) error {
 
 func (s *Session) change(script Script, did string) error {
 	before := change{s.script, s.did}
-	if err := s.run(script.withoutDisplaced(s.script)); err != nil {
+	if err := s.run(script); err != nil {
 		return err
 	}
 	s.past, s.undone, s.did = append(s.past, before), nil, did

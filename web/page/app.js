@@ -11,7 +11,7 @@ import { keep } from './kept.js';
 import { Lesson } from './lesson.js';
 import { format, parse, same, sound, withText } from './link.js';
 import { Menu } from './menu.js';
-import { pack, TOO_LARGE } from './packed.js';
+import { TOO_LARGE } from './packed.js';
 import { Player } from './player.js';
 import { thumbnail } from './shapes.js';
 import { Story } from './story.js';
@@ -45,7 +45,6 @@ const player = new Player({
 });
 const compare = new Compare({ change: (knob, values) => { location.hash = format({ view: 'compare', ask: compare.ask, more: { compare: values ? `${knob}=${values.join(',')}` : knob } }); } });
 const story = new Story({
-  carried,
   catalog,
   alone,
   change: next => alter(next, tray.isOpen ? { at: player.now, play: false } : {}),
@@ -81,25 +80,8 @@ function change(more, at) {
   else alter(changed(more), { at, play: Boolean(more.faults) && !tray.isOpen });
 }
 
-/** carried returns a changed run without the moves that could now hit other messages, and a sentence if there are any. */
-async function carried(before, next) {
-  const { faults, text, note: leftOut } = await bench.carry(before, next);
-  return { kept: leftOut ? { ...next, faults, ...text && { text, packed: await pack(text) } } : next, leftOut };
-}
-
-/** alter opens a changed run, without the moves that could now hit other messages. */
-async function alter(next, how) {
-  const before = ask;
-  try {
-    const { kept, leftOut } = await carried(before, next);
-    if (ask !== before) return;
-    const running = open(kept, { ...how, changed: true });
-    if (leftOut) note(`${leftOut} `, h('button', { onclick: () => open(before, { ...how, changed: true }) }, 'Undo'));
-    await running;
-  } catch (e) {
-    note(e.message);
-  }
-}
+/** alter opens a changed run. */
+function alter(next, how) { return open(next, { ...how, changed: true }); }
 
 /** address writes the link of the ask into the address. */
 function address(how = 'replaceState') {
@@ -123,6 +105,7 @@ async function open(next, { at = null, play = true, hash = null, version = null,
     story.story(end);
     story.at(player.sentence, false);
     if (hash && !end.report.hash.startsWith(hash)) note(`This link was made with another version of Orrery${version ? ` (${version})` : ''}, in which the run went differently. This is the run of this version (${end.version}).`);
+    else if (end.moves) note(h('span', { class: 'lines' }, end.moves.join('\n')));
     await tray.reset(player.now);
   } catch (e) {
     if (view === 'bench' && !loaded && ask.text != null && /\.yaml:\d/.test(e.message)) return; // the editor has the mistakes

@@ -6,7 +6,7 @@ import { contents, download } from './files.js';
 import { keep, kept } from './kept.js';
 import { LoadSlider } from './load.js';
 import { pack } from './packed.js';
-/** @import { Ask, Carried, Checked, Opened, Query } from './types.js' */
+/** @import { Ask, Checked, Opened, Query } from './types.js' */
 
 const TYPING = 350; // milliseconds without a key, after which the text runs
 
@@ -116,17 +116,6 @@ export class Bench {
   }
 
   /**
-   * carry finds the moves with single messages that do not survive a change. Most runs have none, and need no simulator for that.
-   * @param {Ask} before
-   * @param {Ask} after
-   * @returns {Promise<Carried>}
-   */
-  async carry(before, after) {
-    const mayHaveMoves = [before, after].every(({ text = '', faults = [] }) => /message\s+\d/.test(`${text} ${faults.join(' ')}`));
-    return mayHaveMoves ? this.#query({ carry: { before, after } }) : {};
-  }
-
-  /**
    * stopped notes that the run of the text was stopped, and that an earlier one is on display.
    * @param {Ask} ask of the earlier run
    */
@@ -171,19 +160,12 @@ export class Bench {
   async #check(typed, at) {
     clearTimeout(this.#timer);
     this.#keep();
-    const turn = ++this.#turn, { text } = this.#editor, before = this.#opened;
+    const turn = ++this.#turn, { text } = this.#editor;
     /** @type {[Checked, string]} */
     const [checked, packed] = await Promise.all([this.#query({ open: { run: this.#ask.run, seed: '1', text: text || '\n' } }), pack(text)]);
     const { opened } = checked;
     const next = opened && this.#askFor(opened, text, packed);
-    const carried = before && next ? await this.carry({ ...this.#ask, text: before.text }, next) : {};
     if (turn !== this.#turn) return;
-    if (before && carried.text) {
-      this.#editor.amend(carried.text);
-      await this.#check(typed, at);
-      this.#status.append(` ${carried.note} `, this.#undo(before.text));
-      return;
-    }
     this.#accept(checked);
     if (!opened || !next) return;
     this.#ask = next;

@@ -43,19 +43,6 @@ export class Editor {
   }
 
   /**
-   * amend replaces the part of the text that differs. The cursor stays where a person types.
-   * @param {string} text
-   */
-  amend(text) {
-    const before = this.text, shorter = Math.min(before.length, text.length);
-    let head = 0, tail = 0;
-    while (head < shorter && before[head] === text[head]) head++;
-    while (head + tail < shorter && before.at(-1 - tail) === text.at(-1 - tail)) tail++;
-    this.#area.setRangeText(text.slice(head, text.length - tail), head, before.length - tail);
-    this.#number();
-  }
-
-  /**
    * mark shows mistakes or warnings at their lines, and lists them below the text.
    * @param {Mistake[]} list
    * @param {'mistake' | 'warning'} kind

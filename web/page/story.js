@@ -15,7 +15,7 @@ export class Story {
   list = [];
 
   /** change is called with a new ask, and tell with the number of a sentence. */
-  constructor({ catalog, alone, change, carried, tell }) { Object.assign(this, { catalog, alone, change, carried, tell }); }
+  constructor({ catalog, alone, change, tell }) { Object.assign(this, { catalog, alone, change, tell }); }
 
   /** show writes everything that is known before the run. */
   show(ask) {
@@ -106,8 +106,8 @@ export class Story {
     const count = {};
     await Promise.all(this.#spare.map(async engine => {
       while (todo.length && this.#tried === ask) {
-        const seed = todo.shift(), { kept } = await this.carried(ask, { ...ask, seed }); // the run that its mark opens
-        const result = await engine.ask({ seed: kept });
+        const seed = todo.shift();
+        const result = await engine.ask({ seed: { ...ask, seed } });
         if (this.#tried !== ask) return;
         marks.get(seed).className = result.outcome === 'ok' ? 'fine' : 'broken';
         marks.get(seed).setAttribute('aria-label', `Seed ${seed}: ${result.outcome}`);

@@ -75,13 +75,6 @@ export interface Checked {
   mistakes?: Mistake[];
 }
 
-/** carry.go */
-export interface Carried {
-  faults?: string[];
-  text?: string;
-  note?: string;
-}
-
 /** observed.go */
 export interface Observed {
   headline: string;
@@ -210,6 +203,7 @@ export interface End {
   story: { text: string }[];
   faults: Period[];
   stale: number[];
+  moves?: string[];
   view: { opened: Opened, observed?: Observed, traces?: Traced[] };
 }
 

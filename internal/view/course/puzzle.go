@@ -2,7 +2,6 @@ package course
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -23,13 +22,17 @@ type puzzle struct {
 	Why   string // shown when it is solved
 }
 
-// moveForm is all that a puzzle accepts, because a state can come from a link.
-var moveForm = regexp.MustCompile(`^at [\d.]+[mµun]?s: (deliver|hold|drop) message \d+$`)
+// isMove reports whether a fault is one move at one time. A puzzle accepts nothing else, because a state can come from a link.
+func isMove(text string) bool {
+	f, err := faults.Parse(text)
+	_, isAction := f.Step.(faults.Action)
+	return err == nil && isAction && len(f.Moves()) == 1 && f.When == faults.When{At: f.At}
+}
 
 func (c *Course) showPuzzle(v *View, ch *chapter, s State) error {
 	z := &ch.Break
 	v.Title, v.Text = "Break it: "+z.Goal, paragraphs(z.Text)
-	if len(s.Moves) > z.Moves || slices.ContainsFunc(s.Moves, func(move string) bool { return !moveForm.MatchString(move) }) {
+	if len(s.Moves) > z.Moves || slices.ContainsFunc(s.Moves, func(move string) bool { return !isMove(move) }) {
 		return fmt.Errorf("expected at most %s with messages", record.Count(z.Moves, "move"))
 	}
 	p, err := c.play(z.small, s.Moves)

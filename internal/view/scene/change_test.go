@@ -1,7 +1,6 @@
 package scene_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -130,36 +129,6 @@ func TestMovesReplayExactly(t *testing.T) {
 	}
 	if again := watch(t, parse(t, string(w.saved.YAML())), scenarios.Options{}, 0); again.report.Hash != w.report.Hash {
 		t.Errorf("the saved scenario has the hash %v, expected %v", again.report.Hash, w.report.Hash)
-	}
-}
-
-func TestDisplaced(t *testing.T) {
-	const early, late = "at 1s: hold message 70", "at 1.6s: drop message 900"
-	text := strings.Replace(storm, "run:", "  - "+early+"\n  - "+late+"\nrun:", 1)
-	before := scene.Plan{Scenario: parse(t, text)}
-	for _, c := range []struct {
-		old, new string
-		options  scenarios.Options
-		want     int // the last moves
-	}{
-		{old: "scenario: storm", new: "scenario: other\nshows: Something."},
-		{old: "stock: {count: [10ms]}", new: "stock: # slow\n    count: [10ms] # really"},
-		{old: "settle: 500ms", new: "settle: 1s"},
-		{old: "\nfaults:", new: "\nfaults:\n  - at 1.7s: crash web"},
-		{old: "\nfaults:", new: "\nfaults:\n  - at 1.2s: crash web", want: 1},
-		{old: "\nfaults:", new: "\nfaults:\n  - at 500ms for 1s: slow 5x stock", want: 2},
-		{old: "for 1s", new: "for 1.4s", want: 1},
-		{old: "for 1s", new: "for 100ms", want: 2},
-		{old: "  - " + early + "\n", want: 1},
-		{old: "  - " + late + "\n"},
-		{old: "10ms", new: "11ms", want: 2},
-		{options: scenarios.Options{Seed: 2}, want: 2},
-		{options: scenarios.Options{Knobs: scenarios.Values{"defaults.tries": "1"}}, want: 2},
-	} {
-		got := scene.Displaced(before, scene.Plan{Scenario: parse(t, strings.Replace(text, c.old, c.new, 1)), Options: c.options})
-		if want := before.Moves()[2-c.want:]; fmt.Sprint(got) != fmt.Sprint(want) {
-			t.Errorf("%q to %q with %+v displaces %v, expected %v", c.old, c.new, c.options, got, want)
-		}
 	}
 }
 

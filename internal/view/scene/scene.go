@@ -4,7 +4,7 @@
 //   - [Watch] measures a run while it goes on. Its [Scene] has the call graph, and the numbers of each service over time.
 //   - [Scene.Requests] finds the requests of a moment, and [Scene.Trace] follows one of them.
 //   - [Settings], [Source] and [Parse] serve people who change the scenario.
-//   - A [Standstill] lists the pending messages, and delivers, holds or drops one. [Displaced] finds the moves that a change breaks.
+//   - A [Standstill] lists the pending messages, and delivers, holds or drops one.
 //
 // A call is measured as its caller sees it, when it ends. So a timeout is an error, and its wait is a latency.
 package scene

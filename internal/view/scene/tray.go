@@ -34,6 +34,8 @@ type Pending struct {
 	Held   bool          `json:"held,omitempty"`
 	Lost   bool          `json:"lost,omitempty"` // it was dropped, and its sender will send it again, as TCP does
 	Moves  []Move        `json:"moves"`          // that are possible now
+
+	message faults.Message
 }
 
 // Standstill is a run in which time stands still.
@@ -59,12 +61,6 @@ func (s Standstill) nextMicrosecond() time.Duration {
 // Tray returns the pending messages, the oldest first.
 func (s Standstill) Tray() []Pending {
 	rec, at, closed := s.Record, s.At, s.Closed() != nil
-	made := map[string]time.Duration{} // the latest time of each move that is in force
-	for _, f := range s.Faults {
-		if f.At <= at && (f.For == 0 || at < f.At+f.For) {
-			made[f.Step.String()] = max(f.At, made[f.Step.String()], 1)
-		}
-	}
 	v := rec.At(rec.ByTime(at))
 	tray := []Pending{}
 	for _, m := range v.Flying {
@@ -74,12 +70,14 @@ func (s Standstill) Tray() []Pending {
 		link := v.Links[record.Pair{From: m.From, To: m.To}]
 		p := Pending{
 			ID: m.Send, From: v.Nodes[m.From].Name, To: v.Nodes[m.To].Name, Name: record.Name(m.Body), Text: record.Describe(m.Body),
-			Sent: m.Sent, Answer: m.Answer, Held: link.Holds > 0 || made[Hold.step(m.Send)] > made[Drop.step(m.Send)], Moves: []Move{},
+			Sent: m.Sent, Answer: m.Answer, Moves: []Move{},
 		}
+		p.message = faults.Message{Kind: p.Name, From: p.From, To: p.To, Nth: m.Nth}
+		dropped := s.made(Drop, p)
+		p.Held = link.Holds > 0 || s.made(Hold, p) > dropped
 		if m.Fate == sim.KindDeliver {
 			p.Due = m.Ended
 		}
-		dropped := made[Drop.step(m.Send)]
 		if p.Lost = dropped > 0 && !resent(rec, m.Send, dropped, at); p.Lost || closed {
 			tray = append(tray, p)
 			continue
@@ -108,8 +106,41 @@ func resent(rec *record.Run, send uint64, from, to time.Duration) bool {
 	return slices.ContainsFunc(retries, func(event uint64) bool { return rec.SendOf(event) == send })
 }
 
-// step returns the text of the fault that makes a move.
-func (m Move) step(id uint64) string { return fmt.Sprintf("%s message %d", m, id) }
+// Action returns the action of the fault that makes a move with the message.
+func (p Pending) Action(move Move) faults.Action {
+	return faults.Action{Name: string(move) + " message", Message: p.message}
+}
+
+// made returns the latest time of a move with a message that is in force, or 0.
+func (s Standstill) made(move Move, p Pending) (latest time.Duration) {
+	for _, f := range s.Faults {
+		a, _ := f.Step.(faults.Action)
+		if a.Name == p.Action(move).Name && f.At <= s.At && (f.For == 0 || s.At < f.At+f.For) && s.means(f.At, a, p) {
+			latest = max(latest, f.At, p.Sent, 1) // a move waits for its message
+		}
+	}
+	return latest
+}
+
+// means reports whether a move that begins at a time acts on a message.
+func (s Standstill) means(at time.Duration, move faults.Action, p Pending) bool {
+	if len(move.Amounts) > 0 {
+		return uint64(move.Amounts[0].N) == p.ID && p.Sent <= at
+	}
+	next := p.message
+	next.Nth = 0
+	if move.Message != next {
+		return move.Message == p.message
+	}
+	first := uint64(0)
+	s.Record.Scan(s.Record.ByTime(at-1)+1, true, func(e *sim.Event) bool {
+		if e.Kind == sim.KindSend && e.Node == p.From && e.Peer == p.To && record.Name(e.Body) == p.Name {
+			first = e.Number
+		}
+		return first == 0 && e.Number < p.ID
+	})
+	return first == p.ID
+}
 
 // Intervene returns the fault that makes a move with a message of the tray. The fault comes at most a microsecond
 // after the standstill, and before the next event. Add it to the run's faults, run again, and go on at its time.
@@ -141,8 +172,7 @@ func (s Standstill) Intervene(move Move, id uint64) (faults.Fault, error) {
 	if next, found := rec.Event(rec.ByTime(at) + 1); found && next.At <= when {
 		when = at + 1
 	}
-	step, err := faults.ParseStep(move.step(id))
-	return faults.Fault{When: faults.When{At: when}, Step: step}, err
+	return faults.Fault{When: faults.When{At: when}, Step: tray[i].Action(move)}, nil
 }
 
 // NextSend returns the first time after another at which a node sends a message to another node.

@@ -214,8 +214,10 @@ func (s *Screen) drawMoves(c *draw.Canvas) {
 	for _, f := range slices.Backward(run.Script().Acts) {
 		lines = append(lines, f.String())
 		for _, skipped := range run.Tape().Scene().Skipped {
-			if skipped.From == f.At {
-				lines = append(lines, "✗ skipped: "+skipped.Text)
+			why, isOwn := strings.CutPrefix(skipped.Text, f.Step.String()+": ")
+			if isOwn && skipped.From >= f.At { // a move can wait for its message
+				lines = append(lines, "✗ skipped: "+why)
+				break
 			}
 		}
 	}

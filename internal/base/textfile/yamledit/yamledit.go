@@ -71,63 +71,6 @@ func Append(text, field, item string) (string, error) {
 	return d.checked(text[:end] + separator + inline(added) + text[end:])
 }
 
-// CommentOut turns items of the list in a field of the file into comments, and puts a title above the field. An item is a text,
-// or a mapping of one text to another, such as "at 5s: crash n1". All comments of the file stay.
-func CommentOut(text, field, title string, unwanted func(item string) bool) (string, error) {
-	d, err := parse(text)
-	if err != nil {
-		return "", err
-	}
-	list, rest, err := descend(d.root, []string{field})
-	if err != nil || len(rest) > 0 || list.Kind != yaml.SequenceNode {
-		return "", fmt.Errorf("%s is not a list", field)
-	}
-	key := d.root.Content[slices.Index(d.root.Content, list)-1]
-	first, end := min(key.Line, len(d.lines))-1, strings.Count(text[:d.end(list)], "\n")+1 // lines, counted from 0
-	lines, all := slices.Clone(d.lines), list.Content
-	list.Content = nil
-	for i, n := range all {
-		if !unwanted(itemText(n)) {
-			list.Content = append(list.Content, n)
-			continue
-		}
-		next := end
-		if i+1 < len(all) {
-			next = all[i+1].Line - 1
-		}
-		commentLines(lines[min(n.Line-1, next):next])
-	}
-	switch {
-	case list.Style&yaml.FlowStyle != 0: // items share lines, so all of these become comments
-		lines = slices.Clone(d.lines)
-		commentLines(lines[first:end])
-		lines[first] = field + ": " + inline(&yaml.Node{Kind: yaml.SequenceNode, Content: list.Content}) + "\n" + lines[first]
-	case len(list.Content) == 0:
-		lines[first] = strings.Replace(lines[first], ":", ": []", 1)
-	}
-	edited := strings.Join(slices.Insert(lines, first, "# "+title+"\n"), "")
-	if !d.means(edited) {
-		return "", fmt.Errorf("line %d: the items of %s cannot be turned into comments", key.Line, field)
-	}
-	return edited, nil
-}
-
-func itemText(n *yaml.Node) string {
-	if n.Kind == yaml.MappingNode && len(n.Content) == 2 {
-		return n.Content[0].Value + ": " + n.Content[1].Value
-	}
-	return n.Value
-}
-
-// commentLines turns lines into comments, at their indentation.
-func commentLines(lines []string) {
-	for i, line := range lines {
-		if content := strings.TrimLeft(line, " "); strings.TrimSpace(content) != "" && content[0] != '#' {
-			lines[i] = line[:len(line)-len(content)] + "# " + content
-		}
-	}
-}
-
 // Has reports whether a file has a value at a path.
 func Has(text string, path ...string) bool {
 	d, err := parse(text)
@@ -136,27 +79,6 @@ func Has(text string, path ...string) bool {
 	}
 	_, rest, err := descend(d.root, path)
 	return err == nil && len(rest) == 0
-}
-
-// Same reports whether two files have the same fields in the same order, except for some. Comments and layout do not count.
-func Same(a, b string, except ...string) bool {
-	var fields [2][]*yaml.Node
-	for i, text := range []string{a, b} {
-		documents, err := yamlfile.Documents("the file", []byte(text))
-		if err != nil || len(documents) != 1 {
-			return false
-		}
-		for pair := range slices.Chunk(documents[0].Content, 2) {
-			if !slices.Contains(except, pair[0].Value) {
-				fields[i] = append(fields[i], pair...)
-			}
-		}
-	}
-	return slices.EqualFunc(fields[0], fields[1], equal)
-}
-
-func equal(a, b *yaml.Node) bool {
-	return a.Kind == b.Kind && a.Value == b.Value && slices.EqualFunc(a.Content, b.Content, equal)
 }
 
 type document struct {

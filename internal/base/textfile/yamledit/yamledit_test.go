@@ -77,19 +77,3 @@ func FuzzSet(f *testing.F) {
 		}
 	})
 }
-
-func TestCommentOut(t *testing.T) {
-	for text, want := range map[string]string{
-		"a: 1\n\nf:\n  - y # stays\n  - at 1s: x # too\nb: 2\n": "a: 1\n\n# gone\nf:\n  - y # stays\n  # - at 1s: x # too\nb: 2\n",
-		"f: # why\n  # - z\n  - 'at 1s: x'\n\n# of b\nb: 2\n":   "# gone\nf: [] # why\n  # - z\n  # - 'at 1s: x'\n\n# of b\nb: 2\n",
-		"f: [y, 'at 1s: x', # one\n  z] # two\nb: 2":            "# gone\nf: [y, z]\n# f: [y, 'at 1s: x', # one\n  # z] # two\nb: 2",
-		"f: ['at 1s: x']":                    "# gone\nf: []\n# f: ['at 1s: x']",
-		"f:\n- 'at 1s:\n  x'\n# of y\n- y\n": "# gone\nf:\n# - 'at 1s:\n  # x'\n# of y\n- y\n",
-		"f:\r\n- y\r\n- at 1s: x\r\n":        "# gone\nf:\r\n- y\r\n# - at 1s: x\r\n",
-	} {
-		got, err := yamledit.CommentOut(text, "f", "gone", func(item string) bool { return item == "at 1s: x" })
-		if err != nil || got != want {
-			t.Errorf("%v\n%s\nexpected:\n%s", err, got, want)
-		}
-	}
-}
