@@ -92,7 +92,7 @@ func BenchmarkEventCost(b *testing.B) {
 	for _, system := range []string{"commit", "txn"} {
 		b.Run(system, func(b *testing.B) {
 			var then, now float64
-			file := filepath.Join("..", "nodes", system, "scenarios", "35ea562", "storm.yaml")
+			file := filepath.Join("..", "nodes", system, "scenarios", "0.2", "storm.yaml")
 			for b.Loop() {
 				then += eventCost(b, before, file)
 				now += eventCost(b, orrery, file)

@@ -5,9 +5,11 @@ package cmd
 import (
 	"fmt"
 	"runtime"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	release "github.com/orrery-sim/orrery/internal/base/version"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -24,4 +26,10 @@ func (p program) versionCommand() *cobra.Command {
 }
 
 // version returns the versions of Orrery and Go.
-func version() string { return record.Version() + " " + runtime.Version() }
+func version() string {
+	text := record.Version() + " " + runtime.Version()
+	if strings.HasPrefix(text, release.Development) {
+		text += " (in development; the latest release is " + release.Released + ")"
+	}
+	return text
+}

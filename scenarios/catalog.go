@@ -202,7 +202,11 @@ func (s *System) Scenario(name string) (*Scenario, error) {
 	if s.Scenarios == nil {
 		return nil, fmt.Errorf("system %s has no scenarios", s.Name)
 	}
+	name = numbered(name)
 	file, inside := builtInFile(name)
+	if _, err := fs.Stat(s.Scenarios, "scenarios/"+name+".yaml"); err == nil { // a user's system can have one such as loss-0.2
+		file, inside = "scenarios/"+name+".yaml", name
+	}
 	text, err := fs.ReadFile(s.Scenarios, file)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) {
 		return nil, unknown(s.Name+" scenario", name, s.ScenarioNames())

@@ -9,8 +9,16 @@ import (
 // This file keeps command lines and programs working that rely on the servers, knobs or length that a built-in
 // scenario had in an earlier release: see docs/project/upgrading.md.
 
-// formerRelease names the folder with the earlier files of a system, and ends their names: raft/storm-35ea562.
-const formerRelease = "35ea562"
+// formerRelease names the folder with the earlier files of a system, and ends their names: raft/storm-0.2.
+const formerRelease = "0.2"
+
+// numbered returns the name of a scenario with the number of the release in place of its commit, which release 0.3 wrote.
+func numbered(name string) string {
+	if base, ok := strings.CutSuffix(name, "-35ea562"); ok {
+		return base + "-" + formerRelease
+	}
+	return name
+}
 
 // builtInFile returns the path of a scenario in [System.Scenarios], and the name that the file must have inside.
 func builtInFile(name string) (file, inside string) {

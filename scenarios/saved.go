@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/orrery-sim/orrery/internal/base/version"
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
@@ -30,9 +31,9 @@ func (r *Run) Saved() *Scenario {
 
 // versionNote warns if another version of Orrery saved the run.
 func (s *Scenario) versionNote() []string {
-	now := record.Version()
-	if s.Version == "" || s.Version == now {
+	saved, now := version.Numbered(s.Version), record.Version()
+	if saved == "" || saved == now || saved == version.Unnamed && now == version.Development {
 		return nil
 	}
-	return []string{fmt.Sprintf("Orrery %s saved this run, and %s can run the same seed differently", s.Version, now)}
+	return []string{fmt.Sprintf("Orrery %s saved this run, and %s can run the same seed differently", saved, now)}
 }

@@ -108,7 +108,7 @@ func TestSavedRun(t *testing.T) {
 
 // TestSavedVersion warns about a run that another version of Orrery has saved.
 func TestSavedVersion(t *testing.T) {
-	const warning = "Orrery v0.0.1 saved this run, and devel can run the same seed differently"
+	const warning = "Orrery 0.0.1 saved this run, and 0.4-dev can run the same seed differently"
 	if r := execute(t, scenario(t, "orrery: v0.0.1"), Options{Seed: 1, Notes: []string{"another"}}); !slices.Equal(r.Notes, []string{warning, "another"}) {
 		t.Errorf("the notes are %q", r.Notes)
 	}
@@ -121,7 +121,7 @@ func TestSavedVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r := execute(t, saved, Options{Seed: 1}); saved.Version != "devel" || len(r.Notes) != 0 {
+	if r := execute(t, saved, Options{Seed: 1}); saved.Version != "0.4-dev" || len(r.Notes) != 0 {
 		t.Errorf("version %q, notes %q", saved.Version, r.Notes)
 	}
 }
@@ -129,7 +129,7 @@ func TestSavedVersion(t *testing.T) {
 // TestNewerFile explains fields that another version has written.
 func TestNewerFile(t *testing.T) {
 	_, err := Parse("x.yaml", append(scenario(t).YAML(), "orrery: v99.0.0\ngravity: 7\n"...), toys.find)
-	if err == nil || !strings.Contains(err.Error(), `"gravity"`) || !strings.Contains(err.Error(), "hint: Orrery v99.0.0 wrote this file, and this is Orrery devel") {
+	if err == nil || !strings.Contains(err.Error(), `"gravity"`) || !strings.Contains(err.Error(), "hint: Orrery 99.0 wrote this file, and this is Orrery 0.4-dev") {
 		t.Error(err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
+	"github.com/orrery-sim/orrery/internal/base/version"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -55,7 +56,7 @@ func parseText(file string, text []byte, find func(name string) (*System, []stri
 		s.Published = r.published(v, s)
 	}
 	if len(r.errs) > 0 && len(s.versionNote()) > 0 {
-		return nil, fmt.Errorf("%w\nhint: Orrery %s wrote this file, and this is Orrery %s: use the newer one", r.errs.Joined(), s.Version, record.Version())
+		return nil, fmt.Errorf("%w\nhint: Orrery %s wrote this file, and this is Orrery %s: use the newer one", r.errs.Joined(), version.Numbered(s.Version), record.Version())
 	}
 	if len(r.errs) > 0 {
 		return nil, r.errs.Joined()

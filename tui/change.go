@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/tui/draw"
@@ -176,7 +177,9 @@ func (m *Model) faults() {
 }
 
 // save saves the run as a scenario file and a Go test.
-func (m *Model) save() { m.saveAs(m.run().Script().Scenario.Name+"-by-hand", nil) }
+func (m *Model) save() {
+	m.saveAs(strings.ReplaceAll(m.run().Script().Scenario.Name, ".", "-")+"-by-hand", nil)
+}
 
 // saveAs asks for a name. If saving has failed before, it shows the reason.
 func (m *Model) saveAs(name string, failed error) {

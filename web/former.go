@@ -7,7 +7,7 @@ func withFormer(systems scenarios.Catalog, list []*scenarios.Scenario) []*scenar
 	var all []*scenarios.Scenario
 	for _, s := range list {
 		all = append(all, s)
-		if former, err := systems.Load(s.FullName() + "-35ea562"); err == nil { // most scenarios have not changed
+		if former, err := systems.Load(s.FullName() + "-0.2"); err == nil { // most scenarios have not changed
 			all = append(all, former)
 		}
 	}

@@ -33,7 +33,7 @@ func followStoredLink(t *testing.T, b *browser, site string) {
 	}
 
 	b.open(site, "#/story?run=echo/storm&seed=1&mutant=unsynced&hash=a170d62f&version=devel")
-	b.wait(`document.title === 'Orrery: echo/storm-35ea562' &&
+	b.wait(`document.title === 'Orrery: echo/storm-0.2' &&
 		document.querySelector('#sentences button') && !document.body.classList.contains('busy')`)
 	if note := b.text("#note"); note != "" {
 		t.Errorf("a link to a storm of release 0.2 gets the note %q", note)

@@ -58,7 +58,7 @@ func Example() {
 	// seed: 2
 	// mutant: unsynced
 	// check: linearizable
-	// orrery: devel
+	// orrery: 0.4-dev
 	// identity: {hash: 3672b81a28f5b29d, outcome: violated}
 	// format: 1
 }

@@ -1,14 +1,15 @@
 package record
 
-import "runtime/debug"
+import (
+	"runtime/debug"
 
-const (
-	module = "github.com/orrery-sim/orrery"
-	devel  = "devel"
+	"github.com/orrery-sim/orrery/internal/base/version"
 )
 
-// Version returns the version of Orrery in this program, such as v0.3.0, or devel if it was built from
-// a working copy. Another version can run the same seed differently.
+const module = "github.com/orrery-sim/orrery"
+
+// Version returns the version of Orrery in this program. A release has a number such as 0.3. A later build has one
+// such as 0.4-dev, and its commit if Go knows it. Another version can run the same seed differently.
 func Version() string {
 	info, _ := debug.ReadBuildInfo()
 	return versionIn(info)
@@ -17,7 +18,7 @@ func Version() string {
 // versionIn returns the version of Orrery, which is the main module or a dependency.
 func versionIn(info *debug.BuildInfo) string {
 	if info == nil {
-		return devel
+		return version.Development
 	}
 	for _, m := range append(info.Deps, &info.Main) {
 		if m.Path != module {
@@ -26,19 +27,17 @@ func versionIn(info *debug.BuildInfo) string {
 		if m.Replace != nil {
 			m = m.Replace
 		}
-		if m.Version != "" && m.Version != "(devel)" {
-			return m.Version
-		}
+		return version.OfBuild(m.Version)
 	}
-	return devel
+	return version.Development
 }
 
 // Stamped adds the version of Orrery to a command that repeats a run, as a comment of the shell.
 func Stamped(command string) string { return stamped(command, Version()) }
 
-func stamped(command, version string) string {
-	if version == devel {
+func stamped(command, number string) string {
+	if number == version.Development {
 		return command
 	}
-	return command + "  # Orrery " + version
+	return command + "  # Orrery " + number
 }

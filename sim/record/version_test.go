@@ -11,8 +11,8 @@ func TestVersion(t *testing.T) {
 	}
 	other := of("example.com/shop", "v1.2.3", nil)
 	for want, info := range map[string]*debug.BuildInfo{
-		"v0.3.0":                   {Main: *other, Deps: []*debug.Module{of("example.com/a", "v9.0.0", nil), of(module, "v0.3.0", nil)}},
-		"v0.4.0":                   {Main: *of(module, "v0.4.0", nil)},
+		"0.3":                      {Main: *other, Deps: []*debug.Module{of("example.com/a", "v9.0.0", nil), of(module, "v0.3.0", nil)}},
+		"0.4":                      {Main: *of(module, "v0.4.0", nil)},
 		"v0.0.0-2026-abcdef+dirty": {Main: *of(module, "v0.0.0-2026-abcdef+dirty", nil)},
 		"v0.5.0-fork":              {Main: *other, Deps: []*debug.Module{of(module, "v0.3.0", of("example.com/fork", "v0.5.0-fork", nil))}},
 	} {
@@ -24,11 +24,11 @@ func TestVersion(t *testing.T) {
 		nil, {}, {Main: *of(module, "(devel)", nil)},
 		{Main: *other, Deps: []*debug.Module{of(module, "v0.3.0", of("../orrery", "", nil))}},
 	} {
-		if got := versionIn(info); got != "devel" {
-			t.Errorf("the version is %s, expected devel", got)
+		if got := versionIn(info); got != "0.4-dev" {
+			t.Errorf("the version is %s, expected 0.4-dev", got)
 		}
 	}
-	if got := stamped("orrery run x", "v0.3.0"); got != "orrery run x  # Orrery v0.3.0" {
+	if got := stamped("orrery run x", "0.3"); got != "orrery run x  # Orrery 0.3" {
 		t.Errorf("stamped: %s", got)
 	}
 	if got := Stamped("orrery run x"); got != "orrery run x" {

@@ -5,10 +5,11 @@ import { TOO_LARGE, unpack } from './packed.js';
 
 const VIEWS = ['gallery', 'story', 'bench', 'compare', 'lesson', 'course'];
 const FORMAT = 2; // see docs/reference/formats.md; a link without a text still has format 1
-const FORMER = '-35ea562'; // ends the name of a scenario as it was when links had no format
+const FORMER = '-0.2'; // ends the name of a scenario as it was when links had no format
+const RELEASES = { '89b856ea508f': '0.1', '35ea56257719': '0.2', '8471c957c97d': '0.3' }; // their links have a commit as the version
 
 /** listed returns the scenarios of a system that the gallery offers. */
-export const listed = system => system.scenarios.filter(s => !s.name.endsWith(FORMER));
+export const listed = system => system.scenarios.filter(s => !system.scenarios.some(now => now.name + FORMER === s.name));
 
 /** find returns a scenario with its system, or undefined. */
 export function find(catalog, name) {
@@ -50,7 +51,7 @@ export function parse(text, catalog, opening) {
     return { error: `This link has format ${q.get('format')}, and this Orrery reads up to format ${FORMAT}. Use a newer Orrery.` };
   }
   if (path && !VIEWS.includes(path)) problems.push(`There is no view ${path}.`);
-  let run = q.get('run');
+  let run = q.get('run')?.replace(/-35ea562$/, FORMER);
   if (!run) return link;
   if (!q.has('format') && find(catalog, run + FORMER)) run += FORMER;
   const own = q.get('format') === '2', known = own ? null : find(catalog, run);
@@ -82,7 +83,7 @@ export function parse(text, catalog, opening) {
     }
   }
   link.hash = q.get('hash');
-  link.version = q.get('version');
+  link.version = RELEASES[q.get('version')?.match(/-([0-9a-f]{12})$/)?.[1]] ?? q.get('version');
   return link;
 }
 

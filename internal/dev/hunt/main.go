@@ -23,6 +23,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/base/version"
 	"github.com/orrery-sim/orrery/nodes"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -33,7 +34,7 @@ func main() {
 	flag.DurationVar(&t.limit, "cpu", 25*time.Second, "the CPU time after which a search gives up")
 	flag.IntVar(&t.finds, "finds", 5, "the number of failures over which the time is averaged")
 	flag.Uint64Var(&t.from, "from", uint64(time.Now().Unix()), "the first seed; the default is the clock, so seeds are fresh")
-	flag.StringVar(&t.against, "against", "", "also measure the storm files of this git commit")
+	flag.StringVar(&t.against, "against", "", "also measure the storm files of this release or git commit")
 	flag.DurationVar(&t.clients, "clients", 25*time.Second, "the same as -cpu, for a search with only the checks of clients; 0 skips it")
 	shrinks := flag.Bool("shrink", false, "measure how small the first failure of each mutant becomes")
 	flag.Parse()
@@ -172,13 +173,13 @@ func (t *table) row(m target) ([]string, error) {
 // The result is empty if the commit did not have the file.
 func (t *table) huntBefore(m target) (result, error) {
 	path := "nodes/" + m.system.Name + "/scenarios/" + m.storm + ".yaml"
-	switch listed, err := exec.Command("git", "ls-tree", "--full-tree", t.against, path).Output(); {
+	switch listed, err := exec.Command("git", "ls-tree", "--full-tree", version.Commit(t.against), path).Output(); {
 	case err != nil:
 		return result{}, fmt.Errorf("git ls-tree %s: %w", t.against, err)
 	case len(listed) == 0:
 		return result{}, nil
 	}
-	file := t.against + ":" + path
+	file := version.Commit(t.against) + ":" + path
 	text, err := exec.Command("git", "show", file).Output()
 	if err != nil {
 		return result{}, fmt.Errorf("git show %s: %w", file, err)

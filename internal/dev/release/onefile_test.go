@@ -15,7 +15,7 @@ import (
 const fifth = "at 1s for 1s: crash n5"
 
 func TestSweepRunsOneFile(t *testing.T) {
-	s, former := load(t, "raft/storm"), load(t, "raft/storm-35ea562")
+	s, former := load(t, "raft/storm"), load(t, "raft/storm-0.2")
 	o := scenarios.Options{Faults: faults.Schedule{fault(t, fifth)}, Until: 2 * time.Second}
 	ran := map[string]uint64{} // a seed for each file that a single run uses
 	for o.Seed = 1; o.Seed <= 10; o.Seed++ {
@@ -39,7 +39,7 @@ func TestSweepRunsOneFile(t *testing.T) {
 }
 
 func TestComparisonRunsOneFile(t *testing.T) {
-	s, former := load(t, "raft/storm"), load(t, "raft/storm-35ea562")
+	s, former := load(t, "raft/storm"), load(t, "raft/storm-0.2")
 	variants := []compare.Variant{
 		{Scenario: s, Options: scenarios.Options{Until: time.Second}},
 		{Scenario: s, Options: scenarios.Options{Until: time.Second, Faults: faults.Schedule{fault(t, "at 19s: crash n6")}}},
@@ -52,7 +52,7 @@ func TestComparisonRunsOneFile(t *testing.T) {
 }
 
 func TestProofNamesItsFile(t *testing.T) {
-	former := load(t, "raft/storm-35ea562")
+	former := load(t, "raft/storm-0.2")
 	out := orrery(t, "prove", "raft/storm", "--below", "50%", "--from", "1", "--fault", "at 16s for 1s: delay 1ms all", "--json").expect(0)
 	var proof struct{ Scenario, Workload, Statement string }
 	must(t, json.Unmarshal([]byte(out), &proof))

@@ -15,8 +15,8 @@ import (
 
 // TestFormerCommandLines expects the hashes that 0.2 prints.
 func TestFormerCommandLines(t *testing.T) {
-	orrery(t, "run", "raft/storm", "--fault", "at 19s: crash n6", "--json").expect(0, "34d84c5a1135d184", "raft/storm-35ea562 runs instead")
-	orrery(t, "run", "echo/storm-35ea562", "--mutant", "unsynced", "--json").expect(1, "a170d62fc4c00a38")
+	orrery(t, "run", "raft/storm", "--fault", "at 19s: crash n6", "--json").expect(0, "34d84c5a1135d184", "raft/storm-0.2 runs instead")
+	orrery(t, "run", "echo/storm-35ea562", "--mutant", "unsynced", "--json").expect(1, "a170d62fc4c00a38", `"echo/storm-0.2"`)
 	orrery(t, "run", "raft/storm", "--fault", "at 1s: crash n7").expect(64, `unknown node or role "n7"`)
 }
 
@@ -32,7 +32,7 @@ func TestFormerStorms(t *testing.T) {
 		if s.Storm == nil || !s.Storm.Dense {
 			continue
 		}
-		former := load(t, name+"-35ea562")
+		former := load(t, name+"-0.2")
 		var o scenarios.Options
 		for _, node := range prepare(t, former, o).World.Nodes() {
 			o.Faults = append(o.Faults, fault(t, "at "+(former.Run-time.Millisecond).String()+": isolate "+node.Name()))
@@ -54,7 +54,7 @@ func TestStoredStorms(t *testing.T) {
 	var drawn map[string][]string
 	must(t, json.Unmarshal([]byte(read(t, stored+"0.2/storms.json")), &drawn))
 	for name, want := range drawn {
-		s := load(t, name+"-35ea562")
+		s := load(t, name+"-0.2")
 		var got []string
 		for _, f := range prepare(t, s, scenarios.Options{Seed: 1}).Schedule()[len(s.Faults):] {
 			got = append(got, f.String())

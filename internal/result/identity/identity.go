@@ -1,6 +1,6 @@
 // Package identity says what a stored result is a result of, so that results of different code never mix.
 //
-// A version does not tell whether two builds behave alike: all working copies are "devel". So an identity has
+// A version does not tell whether two builds behave alike: all working copies can be "0.4-dev". So an identity has
 // one of two witnesses. For a single run, it is the hash of that run, which moves only if behaviour does.
 // A sweep also speaks of seeds that have not run yet, so its witness is the [Build].
 package identity
