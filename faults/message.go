@@ -1,8 +1,8 @@
 package faults
 
 import (
+	"encoding/hex"
 	"fmt"
-	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -46,7 +46,10 @@ func ordinal(n int) string {
 	return strconv.Itoa(n) + suffix
 }
 
-var ordinalForm = regexp.MustCompile(`^(\d+)(st|nd|rd|th)$`)
+var (
+	ordinalForm = regexp.MustCompile(`^(\d+)(st|nd|rd|th)$`)
+	escaped     = regexp.MustCompile(`%[[:xdigit:]]{2}`)
+)
 
 const emptyName = `""`
 
@@ -109,8 +112,7 @@ func (p *parser) message(a *Action) {
 // escapedName reads a word that [escapeName] has written. Its place tells what it is, so it can be a reserved word.
 func (p *parser) escapedName(expected string) string {
 	t := p.peek()
-	name, err := url.PathUnescape(t.text)
-	if t.text == "" || t.isMark() || err != nil {
+	if t.text == "" || t.isMark() {
 		p.fail(t, "expected %s%s", expected, found(t))
 		return ""
 	}
@@ -118,5 +120,8 @@ func (p *parser) escapedName(expected string) string {
 	if t.text == emptyName {
 		return ""
 	}
-	return name
+	return escaped.ReplaceAllStringFunc(t.text, func(escape string) string {
+		b, _ := hex.DecodeString(escape[1:]) // the pattern has only digits
+		return string(b)
+	})
 }
