@@ -25,7 +25,8 @@ func TestStoredMoves(t *testing.T) {
 	}
 	after := prepare(t, load(t, again), scenarios.Options{Seed: 1}).Execute(nil)
 	if after.Actions != 3 || after.Events != before.Events || len(after.Notes) > 0 {
-		t.Errorf("saved again, it has %d moves, %d events instead of %d, and the notes %q", after.Actions, after.Events, before.Events, after.Notes)
+		t.Errorf("saved again, it has %d moves, %d events instead of %d, and the notes %q",
+			after.Actions, after.Events, before.Events, after.Notes)
 	}
 
 	orrery(t, "run", file, "--fault", "at 2s for 1ms: pause n3").expect(0, "hold message 5747 hit the ", "this is not the saved run")
