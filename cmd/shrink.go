@@ -112,7 +112,7 @@ func saveSmallest(c *cobra.Command, config shrink.Config, file string) (*shrink.
 	if file == "" {
 		file = freeName(filepath.Join(dir, r.Scenario.Name), text)
 	}
-	r.Scenario.File = file
+	r.Scenario.File = filepath.ToSlash(file) // a backslash would need quotes, which cmd.exe does not know
 	return r, bar.elapsed(), writeFile(file, func(w io.Writer) error { _, err := w.Write(text); return err })
 }
 
