@@ -11,13 +11,14 @@ import (
 	"go/build"
 	"go/version"
 	"iter"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 )
 
-// Tested has a version of each release with which the gate runs the tests of programs, the oldest first. The file .ci/run reads it.
+// Tested has a version of each release with which the gate runs the tests of programs, the oldest first. The file .ci/other-go reads it.
 var Tested = []string{"go1.26.8", "go1.27.3"}
 
 // Recipe is the code that decides what becomes of the standard library.
@@ -96,8 +97,7 @@ func (g *Go) With(env ...string) *Go {
 // Run returns the output of a go command. The error is what the command printed, if it printed any.
 func (g *Go) Run(args ...string) ([]byte, error) {
 	c := exec.Command(g.command, args...)
-	c.Dir = g.dir
-	c.Env = append(c.Environ(), g.env...)
+	c.Dir, c.Env = g.dir, append(os.Environ(), g.env...)
 	var problems strings.Builder
 	c.Stderr = &problems
 	out, err := c.Output()

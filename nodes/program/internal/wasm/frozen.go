@@ -102,10 +102,8 @@ func (b *linuxBuild) put(path, origin string, text []byte) error {
 // withOrigins returns the output of go build with the names of the user's files in place of their copies. It shortens them as
 // the go command does.
 func (b *linuxBuild) withOrigins(output string) string {
-	folders := regexp.QuoteMeta(b.scratch)
-	if near, err := filepath.Rel(b.dir, b.scratch); err == nil {
-		folders += `|(?:\.[\\/])?` + regexp.QuoteMeta(near)
-	}
+	end := filepath.Join(filepath.Base(filepath.Dir(b.scratch)), filepath.Base(b.scratch)) // the output can have a relative path
+	folders := regexp.QuoteMeta(b.scratch) + `|\S*` + regexp.QuoteMeta(end)
 	copied := regexp.MustCompile(`(?:` + folders + `)[\\/]copy(\d+)\.\w+`)
 	return copied.ReplaceAllStringFunc(output, func(name string) string {
 		i, err := strconv.Atoi(copied.FindStringSubmatch(name)[1])
