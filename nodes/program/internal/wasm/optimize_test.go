@@ -88,7 +88,7 @@ func TestOptimizedProgram(t *testing.T) {
 				}
 			}
 		}
-		if t.Log(checked, "functions"); checked < 20 {
+		if t.Log(checked, "functions"); checked < 10 { // most are in the standard library, so the number depends on Go
 			t.Errorf("only %d functions can recover", checked)
 		}
 	})
