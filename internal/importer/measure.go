@@ -2,7 +2,6 @@ package importer
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/words"
 	"github.com/orrery-sim/orrery/internal/importer/traces"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -36,16 +36,26 @@ func (d *draft) writeTraced(system *scenarios.System) ([]byte, error) {
 	return t.write(table), nil
 }
 
+// mostEvents ends a run of the model early, because one request can make thousands of calls. All runs get four times as many.
+const mostEvents = 4_000_000
+
 // compare returns comments with the recorded latencies and those of the model, for the most frequent requests.
 func (t *traced) compare(system *scenarios.System) (string, error) {
 	const mostRows = 8
 	table := &strings.Builder{}
 	w := tabwriter.NewWriter(table, 0, 0, 2, ' ', 0)
 	fmt.Fprint(w, "#\n# request\tload\ttraces\tp50 recorded\tmodel\tp99 recorded\tmodel\n")
+	limit := min(mostEvents, 4*mostEvents/uint64(len(t.Recordings)))
+	note := ""
 	for _, load := range t.Recordings {
-		ops, err := t.simulate(system, load)
+		report, err := t.simulate(system, load, limit)
 		if err != nil {
 			return "", err
+		}
+		ops := report.History().Ops
+		if report.Events >= limit {
+			const text = "# The model ran only %s: it has reached the limit of %s events.\n"
+			note = fmt.Sprintf(text, words.Count(len(ops), "request"), words.Grouped(limit))
 		}
 		entries := slices.Clone(load.Entries)
 		slices.SortStableFunc(entries, func(a, b traces.Entry) int { return b.Samples - a.Samples })
@@ -57,11 +67,11 @@ func (t *traced) compare(system *scenarios.System) (string, error) {
 	}
 	fmt.Fprint(w, "#\n")
 	err := w.Flush()
-	return table.String(), err
+	return table.String() + note, err
 }
 
-// simulate runs the model without faults, and returns the operations of its users.
-func (t *traced) simulate(system *scenarios.System, load traces.Recording) ([]checker.Operation, error) {
+// simulate runs the model without faults, for at most a number of events.
+func (t *traced) simulate(system *scenarios.System, load traces.Recording, events uint64) (*scenarios.Report, error) {
 	const requests = 4000 // they measure a p99 to about a tenth
 	rate := 0.
 	for _, e := range load.Entries {
@@ -80,11 +90,12 @@ func (t *traced) simulate(system *scenarios.System, load traces.Recording) ([]ch
 	if err != nil {
 		return nil, err
 	}
-	report, err := scenarios.Execute(context.Background(), s, scenarios.Options{Seed: 1})
+	run, err := scenarios.NewRun(s, scenarios.Options{Seed: 1})
 	if err != nil {
 		return nil, err
 	}
-	return report.History().Ops, nil
+	defer run.Close()
+	return run.Execute(func() bool { return run.World.Events() >= events }), nil
 }
 
 func rateOf(e traces.Entry) (sum float64) {
