@@ -7,47 +7,124 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
+	"github.com/orrery-sim/orrery/internal/base/local"
+	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/internal/result/identity"
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 // inputFlags name files that a command reads. Every other flag with the value FILE is an output, so a new one is
 // checked without being listed.
 var inputFlags = []string{"faults", "grade"}
 
-// checkOutputs refuses a command whose output would replace one of its inputs, or another output.
-func checkOutputs(c *cobra.Command, args []string) error {
+// guard keeps the outputs of a command from replacing its inputs, or each other.
+type guard struct {
+	systems scenarios.Catalog
+	outputs []*pflag.Flag
+	before  map[string]string // the state of each output, see [stateOf]
+}
+
+// check refuses a command before it has written anything.
+func (g *guard) check(c *cobra.Command, args []string) error {
 	given := slices.Clone(args)
-	var outputs []*pflag.Flag
 	c.Flags().Visit(func(f *pflag.Flag) {
 		switch kind, _ := pflag.UnquoteUsage(f); {
 		case slices.Contains(inputFlags, f.Name):
 			given = append(given, f.Value.String())
 		case kind == "FILE" && f.Value.String() != "" && f.Value.String() != "-":
-			outputs = append(outputs, f)
+			g.outputs = append(g.outputs, f)
 		}
 	})
-	for i, f := range outputs {
+	g.before = map[string]string{}
+	read := sync.OnceValue(func() []string { return g.inputsOf(c, args) })
+	for i, f := range g.outputs {
 		path := f.Value.String()
+		g.before[path] = stateOf(path)
 		if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() { // such as /dev/null
 			continue
 		} else if err == nil {
-			if input := findInput(info, given); input != "" {
+			input := findInput(info, given)
+			if input == "" && !isEarlierOutput(path) {
+				input = findInput(info, read())
+			}
+			if input != "" {
 				return fmt.Errorf("--%s %s would replace %s, which this command reads\nhint: choose another name", f.Name, path, input)
 			}
 		}
-		for _, other := range outputs[:i] {
+		for _, other := range g.outputs[:i] {
 			if samePlace(path, other.Value.String()) {
 				return fmt.Errorf("--%s and --%s both write %s\nhint: choose another name", other.Name, f.Name, path)
 			}
 		}
 	}
 	return nil
+}
+
+// inputsOf loads the scenarios of a command, and returns all that they read. It leaves errors to the command, which meets
+// them before it writes.
+func (g *guard) inputsOf(c *cobra.Command, args []string) []string {
+	if !takesScenario(c) {
+		return nil
+	}
+	load := g.systems.Load
+	if isReal := c.Flags().Lookup("real"); isReal != nil && isReal.Value.String() == "true" {
+		load = g.systems.LoadReal
+	}
+	paths, _ := inputs.Record(func() {
+		for _, arg := range args {
+			_, _ = load(arg)
+		}
+	}).Paths()
+	for i, path := range paths {
+		paths[i] = strings.TrimPrefix(locate.Relative(".", path), "./")
+	}
+	return paths
+}
+
+func takesScenario(c *cobra.Command) bool { return strings.Contains(c.Use, "SCENARIO") }
+
+// markOutputs remembers the outputs in a folder that the command has read, as after "COPY . ." in a Dockerfile. The next
+// command finds them among its inputs, and may still replace them.
+func (g *guard) markOutputs(read *inputs.Recording) {
+	for _, f := range g.outputs {
+		path := f.Value.String()
+		state, checked := g.before[path]
+		if checked && stateOf(path) != state && read.Has(filepath.Dir(path)) && markOf(path) != "" {
+			_ = local.ReplaceFile(markOf(path), []byte(stateOf(path))) // without it, the next command asks for another name
+		}
+	}
+}
+
+// isEarlierOutput reports whether a file is as a command has written it.
+func isEarlierOutput(path string) bool {
+	mark, err := os.ReadFile(markOf(path))
+	return err == nil && string(mark) == stateOf(path)
+}
+
+// markOf returns the file in which the state of an output is kept, or "".
+func markOf(path string) string {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return ""
+	}
+	return filepath.Join(cache, "orrery", "outputs", identity.Digest(inputs.Resolved(path)))
+}
+
+// stateOf returns a text that changes whenever a file is written.
+func stateOf(path string) string {
+	info, err := os.Stat(path)
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprint(info.Size(), " ", info.ModTime().UnixNano())
 }
 
 // samePlace reports whether two paths lead to the same name in the same folder. The file need not exist.
@@ -63,62 +140,13 @@ func leadsTo(path string, file fs.FileInfo) bool {
 	return err == nil && os.SameFile(info, file)
 }
 
-// findInput returns the name under which a command reads a file, or "". It follows the paths in its arguments.
-func findInput(file fs.FileInfo, args []string) string {
-	if info, err := os.Stdin.Stat(); err == nil && slices.Contains(args, "-") && os.SameFile(info, file) {
+// findInput returns the first of some paths that leads to a file, or "".
+func findInput(file fs.FileInfo, paths []string) string {
+	if info, err := os.Stdin.Stat(); err == nil && slices.Contains(paths, "-") && os.SameFile(info, file) {
 		return "standard input"
 	}
-	var inputs []string
-	for _, arg := range args {
-		for _, path := range append(filesIn(arg, importable), arg) {
-			inputs = append(append(inputs, path), namedIn(path)...)
-		}
-	}
-	for _, input := range inputs {
-		for _, path := range append(filesIn(input, goSource), input) {
-			if leadsTo(path, file) {
-				return path
-			}
-		}
+	if i := slices.IndexFunc(paths, func(path string) bool { return leadsTo(path, file) }); i >= 0 {
+		return paths[i]
 	}
 	return ""
-}
-
-var (
-	importable = regexp.MustCompile(`(?i)\.(ya?ml|json|conf)$|^\.env$`)
-	goSource   = regexp.MustCompile(`\.go$|^go\.(mod|sum)$`)
-	ownOutput  = regexp.MustCompile(`\.(otlp|jaeger|zipkin|loki)\.json$`)
-)
-
-// filesIn returns the files of a folder whose names match, and nothing for a file.
-func filesIn(dir string, name *regexp.Regexp) (paths []string) {
-	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return nil
-	}
-	entries, _ := os.ReadDir(dir) // the command reports a folder that it cannot read
-	for _, e := range entries {
-		if name.MatchString(e.Name()) && !ownOutput.MatchString(e.Name()) {
-			paths = append(paths, filepath.Join(dir, e.Name()))
-		}
-	}
-	return paths
-}
-
-// namedIn returns the paths that the values in a YAML file could mean, such as a program or a file of faults.
-func namedIn(file string) (paths []string) {
-	const largest = 16 << 20
-	info, err := os.Stat(file)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > largest || !importable.MatchString(file) {
-		return nil
-	}
-	var root yaml.Node
-	if text, err := os.ReadFile(file); err != nil || yaml.Unmarshal(text, &root) != nil {
-		return nil // the command reports it
-	}
-	for nodes := []*yaml.Node{&root}; len(nodes) > 0; nodes = append(nodes[1:], nodes[0].Content...) {
-		if path, _, _ := strings.Cut(nodes[0].Value, ":"); strings.ContainsAny(path, "./") { // a volume of Compose has a colon
-			paths = append(paths, path, filepath.Join(filepath.Dir(file), path))
-		}
-	}
-	return paths
 }

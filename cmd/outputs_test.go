@@ -42,7 +42,6 @@ func TestOutputsKeepInputs(t *testing.T) {
 			expectExit(t, installed, line+" "+name, failed, "which this command reads")
 		}
 	}
-	expectExit(t, installed, "run in.yaml --player store/main.go", failed, "which this command reads")
 	expectExit(t, installed, "run echo/calm --player new --history here/new", failed, "both write")
 	expectExit(t, installed, "run echo/calm --history store/main.go", 0, "")
 	if after, err := os.ReadFile("in.yaml"); err != nil || string(after) != text {

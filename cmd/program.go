@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/base/escape"
+	"github.com/orrery-sim/orrery/internal/base/inputs"
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/internal/base/vet"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
@@ -75,10 +77,13 @@ func (p program) execute(ctx context.Context, args []string, out, errs io.Writer
 	defer reportPanic(errs, &status)
 	stdout := &checkedWriter{Writer: out}
 	root := p.command(stdout)
-	root.PersistentPreRunE = checkOutputs
+	guard := &guard{systems: p.systems}
+	root.PersistentPreRunE = guard.check
 	root.SetArgs(args)
 	root.SetErr(errs)
-	err := root.ExecuteContext(ctx)
+	var err error
+	read := inputs.Record(func() { err = root.ExecuteContext(ctx) })
+	guard.markOutputs(read)
 	var code exit
 	if errors.As(err, &code) {
 		err = nil
@@ -97,14 +102,14 @@ func (p program) execute(ctx context.Context, args []string, out, errs io.Writer
 }
 
 // checkedWriter is the standard output of a command. It remembers the first error, so that
-// a full disk is noticed wherever a command prints.
+// a full disk is noticed wherever a command prints. It hides the passwords of URLs.
 type checkedWriter struct {
 	io.Writer
 	err error
 }
 
 func (w *checkedWriter) Write(b []byte) (int, error) {
-	_, err := w.Writer.Write(b)
+	_, err := io.WriteString(w.Writer, secret.Passwords(string(b)))
 	if err != nil {
 		w.err = cmp.Or(w.err, err)
 		return 0, err

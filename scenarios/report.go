@@ -12,6 +12,7 @@ import (
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/internal/base/crash"
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/sim"
 )
 
@@ -218,6 +219,7 @@ func (r *Run) Judge(out sim.Outcome) *Report {
 	if place := (&crash.Panic{Message: rep.Reason, Stack: rep.Stack}).InEngine(); place != "" {
 		rep.Notes = append(rep.Notes, "Orrery itself panicked, at "+place+": unless the system passed it nil, please report this bug")
 	}
+	rep.mask(s.System.Mask)
 	return rep
 }
 
@@ -443,7 +445,7 @@ func (r *Run) command() string {
 		line += " --mutant " + o.Mutant
 	}
 	for _, k := range sortedKeys(o.Knobs) {
-		line += " --knob " + quoted(k+"="+o.Knobs[k])
+		line += " --knob " + quoted(k+"="+secret.Passwords(o.Knobs[k]))
 	}
 	for _, label := range labelTexts(o.Labels) {
 		line += " --label " + quoted(label)

@@ -223,7 +223,7 @@ func place(s *Scenario, o Options, values Values) (*Run, []problem) {
 	r.Cluster = &Cluster{Values: values, system: s.System, world: w, servers: s.System.serverNames(s.Nodes, values), mutant: o.mutant(s)}
 	s.System.Place(r.Cluster)
 	r.Workload = workload.Start(w, s.Workload, r.kind(), s.Run+s.Settle, r.connect)
-	r.Cluster.load = r.Workload.Surge
+	r.Cluster.load, r.Workload.Mask = r.Workload.Surge, s.System.Mask
 	if placed := s.System.Defaults.Placed; placed != nil {
 		placed(r)
 	}

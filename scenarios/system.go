@@ -45,12 +45,8 @@ type System struct {
 	// Results with different digests are never counted together.
 	Code string
 
-	// Inputs are the absolute paths of the files and folders from which the system was described and built, and of those
-	// whose absence matters. No output of a command replaces one, and go test runs again after one has changed.
-	Inputs []string
-
-	// Mask hides the secrets of the system in a text, such as passwords from the environment of a service. Reports, stories and
-	// pages pass through it, and no check does. For events, see [sim.World.MaskEvents]. It can be nil.
+	// Mask hides the secrets of the system in a text, such as passwords from the environment of a service. Reports and recorded
+	// answers pass through it. For events, see [sim.World.MaskEvents]. It can be nil.
 	Mask func(text string) string
 
 	// Notes stand in each report, such as the version of a real server.

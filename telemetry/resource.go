@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -53,7 +54,7 @@ func name(r *scenarios.Run) string {
 	}
 	var knobs []string
 	for name, value := range r.Options.Knobs { // order-free: sorted below
-		knobs = append(knobs, name+"="+value)
+		knobs = append(knobs, name+"="+secret.Passwords(value))
 	}
 	slices.Sort(knobs)
 	words = append(words, knobs...)

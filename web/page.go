@@ -11,6 +11,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/internal/view/scene"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -55,6 +56,7 @@ func (r *Recording) WriteRun(out io.Writer, s *scenarios.Scenario) error {
 
 // write writes a page that opens with the recording. If it is not alone, the simulator lies beside it.
 func (r *Recording) write(out io.Writer, c Catalog, alone bool) error {
+	r, c = secret.In(r, secret.Passwords), secret.In(c, secret.Passwords) // the scenario and the knobs can have some
 	style, err := joinedStyles()
 	if err != nil {
 		return err

@@ -92,7 +92,7 @@ func (d *draft) project(r *compose.Reader) error {
 		return err
 	}
 	d.composed = true
-	for _, path := range outline.Inputs.Settings() {
+	for _, path := range outline.Settings.Paths() {
 		d.composeInputs = append(d.composeInputs, d.disk.identify(path))
 	}
 	for _, note := range outline.Notes {

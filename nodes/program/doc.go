@@ -102,7 +102,7 @@
 // A Compose file replaces the field program. Its services with build run as programs, and the images postgres and redis
 // are the servers that are installed on this machine. Images of Kafka and S3 get stand-ins. docs/start/your-services.md explains it.
 //
-//	compose: compose.yaml                     # or a list: later files override, and other names are files with variables
+//	compose: compose.yaml                     # or its folder, or a list: later files override, and other names are files with variables
 //	programs:                                 # changes of its services
 //	  api: {env: {LOG_LEVEL: debug}}          # each variable is a knob, such as api.LOG_LEVEL
 //	  queue: {program: ./stand-in}            # in place of an image

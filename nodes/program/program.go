@@ -27,7 +27,7 @@ func Build(dir, pkg string) (*Program, error) {
 	if !filepath.IsAbs(pkg) {
 		pkg = filepath.Join(dir, pkg)
 	}
-	return newProgram(code, locate.TellTest(pkg))
+	return newProgram(code, locate.NoteSource(pkg))
 }
 
 // Load returns the program in a WebAssembly file for WASI preview 1, which any language can have. Only [Build]

@@ -7,6 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/nodes/program/internal/deploy"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
@@ -62,6 +63,7 @@ func (r *parser) read(fields map[string]*yaml.Node, s *scenarios.System) {
 	if len(r.Errors) == 0 {
 		r.build(fields, s)
 	}
+	r.Errors = secret.In(r.Errors, r.servers.Secrets.Mask, "Node")
 }
 
 // checkClients finds fields about the clients that contradict each other.

@@ -13,6 +13,9 @@ import (
 
 // Run is a workload in a world.
 type Run struct {
+	// Mask hides secrets in the answers and errors that are recorded. It can be nil.
+	Mask func(text string) string
+
 	spec    Spec
 	kind    *Kind
 	world   *sim.World
@@ -205,6 +208,9 @@ func (r *Run) do(p *sim.Proc, session Session, g *Client, client string, op Op) 
 			o.Output, o.Error = checker.Nil, errorText(p.Err(), p.Elapsed()-began >= r.spec.Timeout)
 		}
 		done = *o
+		if r.Mask != nil {
+			o.Output, o.Error = masked(o.Output, r.Mask), r.Mask(o.Error)
+		}
 	})
 	return done.Output, done.Outcome
 }

@@ -1,116 +1,88 @@
-// Package inputs keeps the list of the files and folders that a run depends on. Each reader adds what it reads, and
-// also what it looks for in vain. The list feeds the identity of results, the cache of go test, and the guard that
-// keeps an output from replacing an input.
+// Package inputs keeps the one list of the files and folders that a run depends on. Each reader notes what it reads, and
+// also what it looks for in vain. Package textfile does that for all its callers.
+//
+// The list has three users. The cache of go test learns of each entry at once. A [Recording] keeps an output from
+// replacing an input. And the texts of [Settings] are part of the identity of a result.
 package inputs
 
 import (
-	"crypto/sha256"
-	"fmt"
-	"io/fs"
+	"errors"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
-
-	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"sync"
 )
 
-// List is a set of files and folders. A folder stands for the names in it, not for their contents. The zero value is empty.
-type List struct {
-	digests map[string]string // by absolute path; "" unless [List.Read] has read the file
-}
-
-// Add adds files or folders. They need not exist.
-func (l *List) Add(paths ...string) {
+// Note adds files or folders. They need not exist. A folder stands for the names in it, not for the contents of its files.
+func Note(paths ...string) {
 	for _, path := range paths {
-		l.put(path, "")
+		tellTest(path)
 	}
-}
-
-// Read adds a file with settings, and returns its text as [textfile.Read] does.
-func (l *List) Read(files fs.FS, path string) ([]byte, error) {
-	l.Add(path)
-	text, err := textfile.ReadFrom(files, path)
-	if err == nil {
-		l.put(path, fmt.Sprintf("%x", sha256.Sum256(text)))
-	}
-	return text, err
-}
-
-// Has adds a file, and reports whether it exists.
-func (l *List) Has(files fs.FS, path string) bool {
-	l.Add(path)
-	info, err := fs.Stat(files, path)
-	return err == nil && info.Mode().IsRegular()
-}
-
-// Merge adds all of another list.
-func (l *List) Merge(other *List) {
-	for path, digest := range other.digests { // order-free: each path has its own entry
-		l.put(path, digest)
-	}
-}
-
-func (l *List) put(path, digest string) {
-	if l.digests == nil {
-		l.digests = map[string]string{}
-	}
-	path = absolute(path)
-	if l.digests[path] == "" {
-		l.digests[path] = digest
-	}
-}
-
-// Paths returns the absolute paths, sorted.
-func (l *List) Paths() []string { return slices.Sorted(maps.Keys(l.digests)) }
-
-// Settings returns the paths of the files that [List.Read] has read.
-func (l *List) Settings() []string {
-	return slices.DeleteFunc(l.Paths(), func(path string) bool { return l.digests[path] == "" })
-}
-
-// Digests identifies the texts of [List.Settings]. It does not depend on their paths, or on how their lines end.
-func (l *List) Digests() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Values(l.digests)), func(digest string) bool { return digest == "" })
-}
-
-// Root returns the repository that a folder is in, or else its Go module, or else the folder.
-func Root(folder string) string {
-	folder = absolute(folder)
-	for _, mark := range []string{".git", "go.mod"} {
-		for dir := folder; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-			if _, err := os.Stat(filepath.Join(dir, mark)); err == nil {
-				return dir
-			}
+	eachRecording(func(r *Recording) {
+		for _, path := range paths {
+			r.paths[absolute(path)] = true
 		}
-	}
-	return folder
+	})
 }
 
-// Outside returns those of some existing paths that lead out of a folder, also through a link. Each is seen from that folder.
-func Outside(root string, paths []string) (outside []string) {
-	root = Resolved(root)
-	for _, path := range paths {
-		target := Resolved(path)
-		way, err := filepath.Rel(root, target)
-		if err != nil { // another drive
-			way = target
-		}
-		if !filepath.IsLocal(way) {
-			outside = append(outside, filepath.ToSlash(way))
-		}
+// NoteLater adds the paths that a slow function finds, such as the source of a program. It is called only if somebody needs them.
+func NoteLater(find func() ([]string, error)) error {
+	if isCachedTest() {
+		paths, err := find()
+		Note(paths...)
+		return err
 	}
-	slices.Sort(outside)
-	return slices.Compact(outside)
+	eachRecording(func(r *Recording) { r.later = append(r.later, find) })
+	return nil
 }
 
-// Resolved returns the absolute path without links. If the file does not exist, the links stay.
-func Resolved(path string) string {
-	path = absolute(path)
-	if target, err := filepath.EvalSymlinks(path); err == nil {
-		return target
+// Recording has the inputs that this process has noted during some time. Tests that run in parallel add theirs too.
+type Recording struct {
+	paths map[string]bool
+	later []func() ([]string, error)
+}
+
+var active struct {
+	sync.Mutex
+	recordings []*Recording
+}
+
+func eachRecording(do func(r *Recording)) {
+	active.Lock()
+	defer active.Unlock()
+	for _, r := range active.recordings {
+		do(r)
 	}
-	return path
+}
+
+// Record returns the inputs that are noted while a function runs.
+func Record(read func()) *Recording {
+	r := &Recording{paths: map[string]bool{}}
+	active.Lock()
+	active.recordings = append(active.recordings, r)
+	active.Unlock()
+	defer func() {
+		active.Lock()
+		defer active.Unlock()
+		active.recordings = slices.DeleteFunc(active.recordings, func(other *Recording) bool { return other == r })
+	}()
+	read()
+	return r
+}
+
+// Has reports whether a path was given to [Note].
+func (r *Recording) Has(path string) bool { return r.paths[absolute(path)] }
+
+// Paths returns the absolute paths of all inputs, sorted. After an error, some are missing.
+func (r *Recording) Paths() ([]string, error) {
+	paths := slices.Collect(maps.Keys(r.paths))
+	var failed error
+	for _, find := range r.later {
+		found, err := find()
+		paths, failed = append(paths, found...), errors.Join(failed, err)
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths), failed
 }
 
 func absolute(path string) string {

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // Program returns the path of the program that a scenario file names, seen from the current folder.
@@ -45,11 +47,11 @@ func File(path, file string) string {
 
 // nearFile looks for a program beside a file and above it. It does not leave the file's repository.
 func nearFile(path, file string) (string, bool) {
-	for dir := filepath.Dir(file); exists(dir); dir = filepath.Join(dir, "..") {
+	for dir := filepath.Dir(file); isFolder(dir); dir = filepath.Join(dir, "..") {
 		if candidate := filepath.Join(dir, path); isProgram(candidate) {
 			return candidate, true
 		}
-		if exists(filepath.Join(dir, ".git")) || same(dir, filepath.Join(dir, "..")) {
+		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil || same(dir, filepath.Join(dir, "..")) {
 			break
 		}
 	}
@@ -134,6 +136,7 @@ func isProgram(path string) bool {
 	if filepath.Ext(path) == ".wasm" {
 		return exists(path)
 	}
+	inputs.Note(path)
 	entries, err := os.ReadDir(path)
 	return err == nil && slices.ContainsFunc(entries, func(entry os.DirEntry) bool {
 		name := entry.Name()
@@ -145,7 +148,9 @@ func isProgram(path string) bool {
 	})
 }
 
+// exists notes the path as an input, because a new file there would be found instead of another.
 func exists(path string) bool {
+	inputs.Note(path)
 	_, err := os.Stat(path)
 	return err == nil
 }

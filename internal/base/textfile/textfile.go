@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // MaxBytes is the size of the largest file that is read as a whole.
@@ -40,13 +42,20 @@ func ErrorAfter(file string, before []byte, text string) *Error {
 func Read(path string) ([]byte, error) { return ReadFrom(Machine{}, path) }
 
 // Machine is the files of this machine. Unlike other file systems, it takes every path that the operating system takes.
+// It notes each path as an input.
 type Machine struct{}
 
 // Open opens a file for reading.
-func (Machine) Open(path string) (fs.File, error) { return os.Open(path) }
+func (Machine) Open(path string) (fs.File, error) {
+	inputs.Note(path)
+	return os.Open(path)
+}
 
 // Stat does not open the file, which would block on a pipe.
-func (Machine) Stat(path string) (fs.FileInfo, error) { return os.Stat(path) }
+func (Machine) Stat(path string) (fs.FileInfo, error) {
+	inputs.Note(path)
+	return os.Stat(path)
+}
 
 // ReadFrom is [Read] for a file of a file system.
 func ReadFrom(files fs.FS, path string) ([]byte, error) {

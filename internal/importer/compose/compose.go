@@ -14,6 +14,8 @@ type Project struct {
 	Services []*Service
 	Root     string // its repository, or else its Go module; mounts must be inside
 	Facts
+
+	variables []variable
 }
 
 // Service is a service together with its image.
@@ -43,7 +45,8 @@ type Service struct {
 
 	LeftOut []string // settings that do not apply in the simulation
 
-	command string // with its entry point, as the file has it
+	command string   // with its entry point, as the file has it
+	secrets []string // the contents of the field secrets
 }
 
 // The conditions of depends_on, besides service_started.

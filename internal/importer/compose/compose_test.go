@@ -9,8 +9,6 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-
-	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 const mainFile = "package main\n"
@@ -171,7 +169,7 @@ func FuzzDockerfile(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		d := &dockerfile{context: context, inputs: &inputs.List{}}
+		d := &dockerfile{context: context}
 		s, err := d.read(text, "")
 		if err != nil {
 			return

@@ -45,7 +45,6 @@ type dockerfile struct {
 	args    map[string]string // those that it has declared so far
 	stages  []*stage
 
-	inputs   *inputs.List
 	inserted allowance
 }
 
@@ -171,8 +170,8 @@ func (s *stage) origins(name string) (found []mount) {
 	return found
 }
 
-// addSearched adds the places in which [stage.origins] looks, because a new file there changes the image.
-func (s *stage) addSearched(name string, to *inputs.List) {
+// noteSearched notes the places in which [stage.origins] looks, because a new file there changes the image.
+func (s *stage) noteSearched(name string) {
 	for _, m := range s.copies {
 		rest, ok := below(name, m.to)
 		if !ok {
@@ -181,7 +180,7 @@ func (s *stage) addSearched(name string, to *inputs.List) {
 		if i := strings.IndexAny(rest, "*?["); i >= 0 {
 			rest = path.Dir(rest[:i+1])
 		}
-		to.Add(filepath.Join(m.from, rest))
+		inputs.Note(filepath.Join(m.from, rest))
 	}
 }
 
@@ -204,7 +203,7 @@ func (d *dockerfile) copy(s *stage, words []string) {
 	last := words[len(words)-1]
 	intoFolder := len(words) > 2 || strings.HasSuffix(last, "/") || path.Base(last) == "." || s.path(last) == s.folder
 	for _, from := range words[:len(words)-1] {
-		source.addSearched(path.Join("/", from), d.inputs)
+		source.noteSearched(path.Join("/", from))
 		for _, m := range source.origins(path.Join("/", from)) {
 			if info, err := os.Stat(m.from); m.to == "" && intoFolder && err == nil && !info.IsDir() {
 				m.to = info.Name()

@@ -21,8 +21,7 @@ type mount struct{ from, to string }
 
 // copier reads the files of services.
 type copier struct {
-	root   string // no file outside of it is read, not even through a link
-	inputs *inputs.List
+	root string // no file outside of it is read, not even through a link
 }
 
 // mostBytes is the limit for one mount. Each run writes its files to a simulated disk.
@@ -50,7 +49,7 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 	if err != nil || !filepath.IsLocal(within) {
 		return nil, errors.New("it is outside of the project")
 	}
-	c.inputs.Add(m.from)
+	inputs.Note(m.from)
 	root, err := os.OpenRoot(c.root)
 	if err != nil {
 		return nil, err
@@ -69,7 +68,7 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 			return fs.SkipDir
 		}
 		if entry.IsDir() {
-			c.inputs.Add(filepath.Join(c.root, name))
+			inputs.Note(filepath.Join(c.root, name))
 		}
 		info, err := root.Stat(name)
 		if skipped || err != nil || !info.Mode().IsRegular() || isSource && info.Size() > mostBytes/16 {
@@ -80,7 +79,7 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 		}
 		content, err := root.ReadFile(name) // the exact bytes, as on Linux
 		if !isSource || !scenarioField.Match(content) {
-			c.inputs.Add(filepath.Join(c.root, name))
+			inputs.Note(filepath.Join(c.root, name))
 			files[path.Join(m.to, strings.TrimPrefix("/"+name, path.Clean("/"+top)))] = string(content)
 		}
 		return err

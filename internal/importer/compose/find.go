@@ -73,17 +73,18 @@ type Reader struct {
 	documents []Document
 	folder    string   // that stands for the project, or "" if its files were named
 	envFiles  []string // that replace .env
-	inputs    inputs.List
+	settings  inputs.Settings
 	notes     []string
 
-	unset    []string // variables without a value
-	shadowed []string // variables that have another value in the shell
-	inserted allowance
+	variables []variable // of all files
+	unset     []string   // variables without a value
+	shadowed  []string   // variables that have another value in the shell
+	inserted  allowance
 }
 
 // NewReader returns a reader for the files of this machine, or for files that were handed over.
 func NewReader(files fs.FS, onMachine bool) *Reader {
-	return &Reader{files: files, onMachine: onMachine}
+	return &Reader{files: files, onMachine: onMachine, settings: inputs.Settings{}}
 }
 
 // Documents returns the Compose files that have been added.
@@ -125,7 +126,7 @@ func (r *Reader) Add(path string) error {
 }
 
 func (r *Reader) parse(path string) (documents []Document, err error) {
-	text, err := r.inputs.Read(r.files, path)
+	text, err := r.read(path)
 	if err != nil {
 		return nil, err
 	}
@@ -134,6 +135,20 @@ func (r *Reader) parse(path string) (documents []Document, err error) {
 		documents = append(documents, NewDocument(path, root))
 	}
 	return documents, err
+}
+
+// read returns the text of a file with settings.
+func (r *Reader) read(path string) ([]byte, error) {
+	text, err := textfile.ReadFrom(r.files, path)
+	if err == nil {
+		r.settings.Add(path, text)
+	}
+	return text, err
+}
+
+func (r *Reader) has(path string) bool {
+	info, err := fs.Stat(r.files, path)
+	return err == nil && info.Mode().IsRegular()
 }
 
 func (r *Reader) isFolder(path string) bool {
@@ -166,7 +181,6 @@ func (r *Reader) filesOf(folder string) ([]string, error) {
 		}
 		return []string{main}, nil
 	}
-	r.inputs.Add(folder)
 	entries, err := fs.ReadDir(r.files, folder)
 	for _, entry := range entries {
 		if path := filepath.Join(folder, entry.Name()); r.isFile(path) {
@@ -179,8 +193,8 @@ func (r *Reader) filesOf(folder string) ([]string, error) {
 // listedFiles returns the files in the variable COMPOSE_FILE. The shell's value counts only in the current folder.
 func (r *Reader) listedFiles(folder string) (paths []string, err error) {
 	variables := map[string]string{}
-	if path := filepath.Join(folder, ".env"); r.inputs.Has(r.files, path) {
-		if err := r.readVariables(variables, path, "", nil); err != nil {
+	if path := filepath.Join(folder, ".env"); r.has(path) {
+		if err := NewReader(r.files, r.onMachine).readVariables(variables, path, "", nil); err != nil {
 			return nil, err
 		}
 	}
@@ -194,7 +208,7 @@ func (r *Reader) listedFiles(folder string) (paths []string, err error) {
 	separator := cmp.Or(variables["COMPOSE_PATH_SEPARATOR"], string(os.PathListSeparator))
 	for name := range strings.SplitSeq(variables["COMPOSE_FILE"], separator) {
 		path := within(folder, name)
-		if !r.inputs.Has(r.files, path) {
+		if !r.has(path) {
 			return nil, errors.New("COMPOSE_FILE names " + path + ", which is no file")
 		}
 		paths = append(paths, path)
@@ -214,7 +228,7 @@ func (r *Reader) ListsFiles(path string) bool {
 // firstOf returns the path of the first name that a folder has, or "".
 func (r *Reader) firstOf(folder string, names []string) string {
 	for _, name := range names {
-		if path := filepath.Join(folder, name); r.inputs.Has(r.files, path) {
+		if path := filepath.Join(folder, name); r.has(path) {
 			return path
 		}
 	}
@@ -229,7 +243,6 @@ func (r *Reader) noteUnread() {
 	}
 	probe := NewReader(r.files, r.onMachine)
 	usual, _ := probe.filesOf(filepath.Dir(first)) // the named files work without these
-	r.inputs.Add(probe.inputs.Paths()...)
 	if len(usual) == 0 || filepath.Clean(usual[0]) != filepath.Clean(first) {
 		return
 	}

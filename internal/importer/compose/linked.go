@@ -63,7 +63,7 @@ func (l *linker) include(entry *yaml.Node, folder string, outer types.Mapping) e
 	}
 	variables := types.Mapping{}
 	for _, path := range envFiles {
-		if !l.inputs.Has(l.files, path) {
+		if !l.has(path) {
 			continue
 		}
 		if err := l.readVariables(variables, path, "", outer); err != nil {
@@ -80,7 +80,7 @@ func (l *linker) include(entry *yaml.Node, folder string, outer types.Mapping) e
 }
 
 func (l *linker) file(path, folder string, variables types.Mapping) error {
-	if l.open[path] || !l.inputs.Has(l.files, path) {
+	if l.open[path] || !l.has(path) {
 		return nil
 	}
 	if l.count++; l.count > mostLinked {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -33,8 +32,8 @@ func Load(paths ...string) (*Project, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Project{Root: inputs.Root(m.WorkingDir)}
-	files := &copier{root: p.Root, inputs: &r.inputs}
+	p := &Project{Root: inputs.Root(cmp.Or(r.folder, m.WorkingDir))}
+	files := &copier{root: p.Root}
 	for _, name := range m.ServiceNames() {
 		at := r.placeOf("services", name)
 		s := &Service{Name: name, Place: fmt.Sprintf("%s:%d", at.Path, at.Line), Env: map[string]string{}, Files: map[string]string{}}
@@ -49,7 +48,7 @@ func Load(paths ...string) (*Project, error) {
 	for _, name := range m.disabled() {
 		r.note("%s does not run: it starts only with COMPOSE_PROFILES=%s", name, m.DisabledServices[name].Profiles[0])
 	}
-	p.Facts = r.facts()
+	p.Facts, p.variables = r.facts(), r.variables
 	return p, nil
 }
 
@@ -76,7 +75,7 @@ func (s *Service) read(r *Reader, project *types.Project, files *copier) error {
 	maps.Copy(s.Env, built.env)
 	maps.Copy(s.Env, env)
 	s.Folder = cmp.Or(c.WorkingDir, built.folder)
-	s.readCommand(&c, built, &r.inputs)
+	s.readCommand(&c, built)
 	s.readNames(project, &c)
 	s.readRestart(&c)
 	for name, d := range c.DependsOn {
@@ -95,13 +94,13 @@ func (s *Service) read(r *Reader, project *types.Project, files *copier) error {
 }
 
 func (r *Reader) readBuild(b *types.BuildConfig) (*stage, error) {
-	if info, err := os.Stat(b.Context); err != nil || !info.IsDir() {
+	if !r.isFolder(b.Context) {
 		return nil, fmt.Errorf("its context %s is not a folder on this machine", b.Context)
 	}
 	text := []byte(b.DockerfileInline)
 	if len(text) == 0 {
 		var err error
-		if text, err = r.inputs.Read(r.files, within(b.Context, b.Dockerfile)); errors.Is(err, fs.ErrNotExist) && b.Dockerfile == "Dockerfile" {
+		if text, err = r.read(within(b.Context, b.Dockerfile)); errors.Is(err, fs.ErrNotExist) && b.Dockerfile == "Dockerfile" {
 			return &stage{}, nil // the context itself can be a main package
 		} else if err != nil {
 			return nil, err
@@ -113,12 +112,12 @@ func (r *Reader) readBuild(b *types.BuildConfig) (*stage, error) {
 			args[name] = *value
 		}
 	}
-	d := &dockerfile{context: b.Context, given: args, inputs: &r.inputs}
+	d := &dockerfile{context: b.Context, given: args}
 	return d.read(string(text), b.Target)
 }
 
 // readCommand finds the program and its arguments. An entry point of the service also drops the command of its image.
-func (s *Service) readCommand(c *types.ServiceConfig, built *stage, searched *inputs.List) {
+func (s *Service) readCommand(c *types.ServiceConfig, built *stage) {
 	entrypoint, command := built.entrypoint, built.command
 	if c.Entrypoint != nil {
 		entrypoint, command = c.Entrypoint, nil
@@ -133,7 +132,7 @@ func (s *Service) readCommand(c *types.ServiceConfig, built *stage, searched *in
 		return
 	}
 	if s.Problem == nil {
-		s.findProgram(words, built, c.Build.Context, searched)
+		s.findProgram(words, built, c.Build.Context)
 	}
 }
 
@@ -177,10 +176,7 @@ func mounts(c *types.ServiceConfig) (list []mount) {
 // readObjects adds the files of the fields configs and secrets.
 func (s *Service) readObjects(project *types.Project, c *types.ServiceConfig, files *copier) error {
 	add := func(reference types.FileReferenceConfig, object types.FileObjectConfig, folder string) error {
-		to := cmp.Or(reference.Target, reference.Source)
-		if !path.IsAbs(to) {
-			to = path.Join(folder, to)
-		}
+		to := targetOf(reference, folder)
 		switch {
 		case bool(object.External):
 			return fmt.Errorf("%s is external, so its content is unknown\nhint: give it a file in a second Compose file", reference.Source)
@@ -197,6 +193,16 @@ func (s *Service) readObjects(project *types.Project, c *types.ServiceConfig, fi
 	}
 	for _, secret := range c.Secrets {
 		err = errors.Join(err, add(types.FileReferenceConfig(secret), types.FileObjectConfig(project.Secrets[secret.Source]), "/run/secrets"))
+		s.secrets = append(s.secrets, s.Files[targetOf(types.FileReferenceConfig(secret), "/run/secrets")])
 	}
 	return err
+}
+
+// targetOf returns the path of a config or a secret in the container.
+func targetOf(reference types.FileReferenceConfig, folder string) string {
+	to := cmp.Or(reference.Target, reference.Source)
+	if path.IsAbs(to) {
+		return to
+	}
+	return path.Join(folder, to)
 }

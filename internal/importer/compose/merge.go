@@ -32,9 +32,9 @@ type Place struct {
 
 // Facts is what both views say about a project as a whole.
 type Facts struct {
-	Unset  []string // variables without a value, which count as empty
-	Notes  []string // where the project can differ from that of docker compose up
-	Inputs *inputs.List
+	Unset    []string // variables without a value, which count as empty
+	Notes    []string // where the project can differ from that of docker compose up
+	Settings inputs.Settings
 }
 
 // merged is a project after overrides, includes, variables and profiles.
@@ -74,7 +74,7 @@ func (r *Reader) merge(lenient bool) (*merged, error) {
 		m.Project, err = loader.ModelToProject(model, loader.ToOptions(&details, options), details)
 	}
 	if err != nil {
-		return nil, r.withUnset(r.placed(err))
+		return nil, r.withUnset(r.placed(r.masked(err)))
 	}
 	r.noteUnread()
 	return m, nil
@@ -131,7 +131,7 @@ func (r *Reader) facts() Facts {
 	if names := sortedSet(r.shadowed); len(names) > 0 {
 		r.note("these variables of your shell do not count here, only those of .env: %s", strings.Join(names, ", "))
 	}
-	return Facts{Unset: sortedSet(r.unset), Notes: r.notes, Inputs: &r.inputs}
+	return Facts{Unset: sortedSet(r.unset), Notes: r.notes, Settings: r.settings}
 }
 
 func sortedSet(list []string) []string { return slices.Compact(slices.Sorted(slices.Values(list))) }

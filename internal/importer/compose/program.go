@@ -39,7 +39,7 @@ func withoutShell(words []string, env map[string]string, inserted *allowance) ([
 }
 
 // findProgram finds the main package that the words of a command start.
-func (s *Service) findProgram(words []string, built *stage, context string, searched *inputs.List) {
+func (s *Service) findProgram(words []string, built *stage, context string) {
 	if len(words) > 2 && words[0] == "go" && words[1] == "run" {
 		if p, rest, ok := built.goCommand(words[2:], context); ok {
 			s.Package, s.Tags, s.Args = p.folder, p.tags, rest
@@ -52,7 +52,7 @@ func (s *Service) findProgram(words []string, built *stage, context string, sear
 	}
 	candidates := built.programs
 	if len(candidates) == 0 && !otherLanguage(name, built.base) { // such as after RUN make
-		candidates = mainPackages(context, searched)
+		candidates = mainPackages(context)
 	}
 	i := slices.IndexFunc(candidates, func(p program) bool { return p.name == name })
 	if i < 0 && !slices.ContainsFunc(candidates, func(p program) bool { return p.folder != candidates[0].folder }) {
@@ -76,7 +76,7 @@ func otherLanguage(command, image string) bool {
 }
 
 // mainPackages returns the context itself if it is one, and else those below it.
-func mainPackages(context string, searched *inputs.List) (found []program) {
+func mainPackages(context string) (found []program) {
 	_ = filepath.WalkDir(context, func(folder string, entry fs.DirEntry, err error) error { // an unreadable folder has none
 		switch {
 		case err != nil || !entry.IsDir():
@@ -86,7 +86,7 @@ func mainPackages(context string, searched *inputs.List) (found []program) {
 			found = append(found, program{name: entry.Name(), folder: folder})
 			return fs.SkipDir
 		default:
-			searched.Add(folder)
+			inputs.Note(folder)
 		}
 		return nil
 	})

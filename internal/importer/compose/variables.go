@@ -64,7 +64,7 @@ func (r *Reader) projectVariables() (types.Mapping, error) {
 		// COMPOSE_FILE can lead from the folder to files elsewhere. Then both places count, and the folder wins.
 		for _, folder := range []string{filepath.Dir(r.documents[0].Path), r.folder} {
 			path := filepath.Join(folder, ".env")
-			if folder != "" && r.inputs.Has(r.files, path) && (paths == nil || paths[0] != path) {
+			if folder != "" && r.has(path) && (paths == nil || paths[0] != path) {
 				paths = append(paths, path)
 			}
 		}
@@ -92,10 +92,15 @@ var lineInError = regexp.MustCompile(`: line (\d+)`)
 
 // readVariables adds the variables of a file. For ${NAME}, the known ones come before those of the file. Errors show no values.
 func (r *Reader) readVariables(to map[string]string, path, format string, known types.Mapping) error {
-	text, err := r.inputs.Read(r.files, path)
+	text, err := r.read(path)
 	if err != nil {
 		return err
 	}
+	defer func() {
+		for name, value := range to { // order-free: they end in a set
+			r.variables = append(r.variables, variable{name, value})
+		}
+	}()
 	if format == "raw" {
 		for line := range strings.Lines(string(text)) {
 			name, value, ok := strings.Cut(strings.TrimLeft(strings.TrimSuffix(line, "\n"), " \t"), "=")
@@ -151,7 +156,7 @@ func (r *Reader) environmentOf(project *types.Project, c *types.ServiceConfig) (
 	env = map[string]string{}
 	for _, file := range c.EnvFiles {
 		path := within(project.WorkingDir, file.Path)
-		if r.inputs.Has(r.files, path) {
+		if r.has(path) {
 			if err := r.readVariables(env, path, file.Format, known); err != nil {
 				return nil, nil, err
 			}

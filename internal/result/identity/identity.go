@@ -8,8 +8,10 @@ package identity
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim/record"
 )
@@ -40,11 +42,17 @@ type Build struct {
 func Of(s *scenarios.Scenario, o scenarios.Options) Identity {
 	plain := *s
 	plain.File, plain.Shows, plain.Tags, o.Program = "", "", nil, ""
+	options := []string{scenarios.Sweep{Scenario: &plain, Options: o}.Command(0)}
+	for _, name := range slices.Sorted(maps.Keys(o.Knobs)) {
+		if value := o.Knobs[name]; secret.Passwords(value) != value { // the command hides a part of it
+			options = append(options, value)
+		}
+	}
 	return Identity{
 		Orrery:   record.Version(),
 		Program:  s.System.Code,
 		Scenario: Digest(string(plain.YAML())),
-		Options:  Digest(scenarios.Sweep{Scenario: &plain, Options: o}.Command(0)),
+		Options:  Digest(options...),
 	}
 }
 

@@ -3,12 +3,14 @@ package deploy
 import (
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 	"github.com/orrery-sim/orrery/internal/base/locate"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/internal/importer/compose"
@@ -24,10 +26,12 @@ func (r *Reader) compose(n *yaml.Node, fields map[string]*yaml.Node, d *Deployme
 			r.Fail(fields[name], "%s: with the field compose, this belongs to a service, as in programs: {api: {%[1]s: ...}}", name)
 		}
 	}
-	project := r.project(n)
+	project := r.project(n, d)
 	if project == nil {
 		return
 	}
+	// After the rest, because reading replaces the paths in the field files by their contents, as a saved run has them.
+	defer func() { d.Secrets = project.Secrets(writtenIn(fields)...) }()
 	changes, others := r.changes(fields["programs"], project)
 	for _, s := range r.withStandIns(n, project.Services, changes, d) {
 		r.service(n, s, changes[s.Name], d)
@@ -48,7 +52,7 @@ func (r *Reader) compose(n *yaml.Node, fields map[string]*yaml.Node, d *Deployme
 	}
 }
 
-func (r *Reader) project(n *yaml.Node) *compose.Project {
+func (r *Reader) project(n *yaml.Node, d *Deployment) *compose.Project {
 	const expected = "a Compose file or its folder, or a list of these and of files with variables"
 	var paths []string
 	for _, item := range alternatives(n) {
@@ -60,8 +64,29 @@ func (r *Reader) project(n *yaml.Node) *compose.Project {
 	project, err := compose.Load(paths...)
 	if err != nil {
 		r.Fail(n, "%v", err)
+		return nil
 	}
+	d.settings = project.Settings
+	r.noteOutside(paths, project, d)
 	return project
+}
+
+// noteOutside names the inputs that a copy of the repository would lack. The paths are those in the scenario.
+func (r *Reader) noteOutside(paths []string, project *compose.Project, d *Deployment) {
+	used := project.Settings.Paths()
+	for _, s := range project.Services {
+		if s.Package != "" {
+			used = append(used, s.Package)
+		}
+	}
+	root := inputs.Root(filepath.Dir(r.File))
+	outside := inputs.Outside(project.Root, used)
+	if len(inputs.Outside(root, []string{project.Root})) > 0 { // the whole project is
+		outside = append(inputs.Outside(root, paths), outside...)
+	}
+	if len(outside) > 0 {
+		d.note("this run depends on files outside of the repository: %s", strings.Join(outside, ", "))
+	}
 }
 
 // changes splits the field programs into the entries of services, and a mapping with the others.
@@ -148,7 +173,7 @@ func kindOfService(at *yaml.Node, s *compose.Service) *Kind {
 		RestartOnSuccess: s.RestartOnSuccess, RestartOnFailure: s.RestartOnFailure, RestartAfter: s.RestartAfter,
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Env)) {
-		k.Env = append(k.Env, Variable{Name: name, Values: []string{s.Env[name]}, Verbatim: true})
+		k.Env = append(k.Env, Variable{Name: name, Values: []string{s.Env[name]}, Verbatim: true, Private: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(s.Files)) {
 		k.addFile(File{Path: path, Content: s.Files[path], Verbatim: true})

@@ -72,7 +72,7 @@ always: {No stock is negative!: "SELECT 1;"}`)
 	api := d.kind("api")
 	for _, c := range [][2]any{
 		{d.kindNames(), "[api queue extra]"},
-		{[]any{api.Program.Path, api.Args, api.Env, d.Front}, "[./api [-v] [{A [{x}] true} {B [{name}] false}] [api]]"},
+		{[]any{api.Program.Path, api.Args, api.Env, d.Front}, "[./api [-v] [{A [{x}] true true} {B [{name}] false false}] [api]]"},
 		{d.Installed[0].Spec, `{Redis 7.2 [{maxmemory 1mb} {save ""} {requirepass "a b"}]    []}`},
 		{d.Installed[1].Spec, "{PostgreSQL 16 [{max_connections 20} {work_mem 1MB} {port 6000}] u p u [{10.sql ten} {2.sql two}]}"},
 		{strings.Join(d.Notes, "; "), "jaeger does not run; queue runs ./kafka in place of the image apache/kafka; web does not run"},

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/orrery-sim/orrery/internal/base/inputs"
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/internal/result/identity"
 	"github.com/orrery-sim/orrery/nodes/program/internal/gomodule"
 	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
@@ -27,9 +29,12 @@ type Deployment struct {
 	Promises  []*Promise
 	Notes     []string // for reports: what runs in place of an image, and what does not run
 
-	sizes      []int    // numbers of replicas among which a dense storm draws, if there is only one kind
-	topics     []string // that the services of a Compose file create in Kafka
-	collectors []string // the names of its services that would receive spans
+	Secrets *secret.Set // nil without a Compose project
+
+	settings   inputs.Settings // of that project
+	sizes      []int           // numbers of replicas among which a dense storm draws, if there is only one kind
+	topics     []string        // that the services of a Compose file create in Kafka
+	collectors []string        // the names of its services that would receive spans
 }
 
 // Kind is a program with its settings, for some servers or for the clients. Texts can have placeholders.
@@ -63,6 +68,7 @@ type Variable struct {
 	Values []string // the first is the default; dense storms draw among all
 
 	Verbatim bool // it has no placeholders
+	Private  bool // the value is not in the scenario, so no output may show it
 }
 
 // File is on the disk before the first start of a program.
@@ -115,7 +121,7 @@ func (k *Kind) Knobs() []scenarios.Knob {
 	version(upgradeKnob, k.Upgrade)
 	for _, v := range k.Env {
 		knob := scenarios.Knob{
-			Name: k.knob(v.Name), Default: v.Values[0], Help: "variable in the environment of the program",
+			Name: k.knob(v.Name), Default: v.shown(), Help: "variable in the environment of the program",
 			Text: func(string) error { return nil },
 		}
 		if len(v.Values) > 1 {
@@ -171,6 +177,7 @@ func (k *Kind) digests() []string {
 
 // Extend gives a system the servers, knobs, roles and commands of the deployment.
 func (d *Deployment) Extend(s *scenarios.System) {
+	s.Mask = d.Secrets.Mask
 	var names []string
 	coverable := d.addCoverKnob(s)
 	for _, k := range d.Kinds {
@@ -226,10 +233,13 @@ func Identify(s *scenarios.System, kinds ...*Kind) {
 // MostMemory returns the bytes that a program of the kind can take.
 func (k *Kind) MostMemory() int64 { return cmp.Or(k.Memory, wasm.DefaultMemory) }
 
-// IdentifyInstalled adds the builds and the data of the installed servers to the digest of a system, and gives it the notes.
+// IdentifyInstalled adds the installed servers and the files of the Compose project to the digest of a system, and gives it the notes.
 func (d *Deployment) IdentifyInstalled(s *scenarios.System) {
 	for _, in := range d.Installed {
 		s.Code = identity.Digest(s.Code, in.Name, in.Server.Digest, fmt.Sprint(in.Hosts))
+	}
+	if len(d.settings) > 0 {
+		s.Code = identity.Digest(append(d.settings.Digests(), s.Code)...)
 	}
 	s.Notes = append(s.Notes, d.Notes...)
 }

@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/orrery-sim/orrery/internal/base/inputs"
 )
 
 // mostCopied is the size of all files of a scenario. A saved run contains them, and must not exceed textfile.MaxBytes.
@@ -112,6 +114,7 @@ func (r *Reader) copy(from, to string) (files []File, err error) {
 	defer func() { err = errors.Join(err, root.Close()) }()
 	top := filepath.ToSlash(within)
 	err = fs.WalkDir(root.FS(), top, func(name string, entry fs.DirEntry, err error) error {
+		inputs.Note(filepath.Join(allowed, name))
 		if err != nil || entry.IsDir() {
 			return err
 		}

@@ -19,6 +19,7 @@ type Running struct {
 	IsReady func() bool
 
 	cluster *scenarios.Cluster
+	knobs   scenarios.Values // with the values of private variables
 	hosts   []wasm.Host
 	servers map[string]*server
 
@@ -49,6 +50,8 @@ func runningIn(c *scenarios.Cluster) *Running { return c.State().(Holder).runnin
 // The caller must store a [Holder] of the result as the state of the cluster.
 func (d *Deployment) Place(c *scenarios.Cluster, adjust func(server string, o *wasm.Options)) *Running {
 	r := &Running{Deployment: d, cluster: c, servers: map[string]*server{}, hosts: d.installedHosts()}
+	r.knobs = d.revealed(c.Values)
+	c.World().MaskEvents(d.maskEvent)
 	r.coverage = coverage{firstBlock: map[*Source]int{}, running: map[string]func(){}}
 	for _, name := range r.names() {
 		k := d.kindOf(name)
@@ -130,7 +133,7 @@ func (r *Running) Code(k *Kind, upgraded bool) *wasm.Program {
 }
 
 func (r *Running) scope(name string, servers []string) scope {
-	return scope{name: name, servers: servers, kindOf: r.kindOf, knobs: r.cluster.Values}
+	return scope{name: name, servers: servers, kindOf: r.kindOf, knobs: r.knobs}
 }
 
 // Options returns the settings of a kind on one node. Placeholders such as {all} list the given servers.
@@ -138,7 +141,7 @@ func (r *Running) Options(k *Kind, node string, servers []string) wasm.Options {
 	expand := r.scope(node, servers).expand
 	o := wasm.Options{
 		RestartOnSuccess: k.RestartOnSuccess, RestartOnFailure: k.RestartOnFailure, RestartAfter: k.RestartAfter,
-		Hosts: r.hosts, Date: r.Date, Memory: k.Memory, Folder: k.Folder,
+		Hosts: r.hosts, Date: r.Date, Memory: k.Memory, Folder: k.Folder, Secrets: r.Secrets,
 	}
 	for _, arg := range k.Args {
 		if !k.VerbatimArgs {
@@ -147,7 +150,7 @@ func (r *Running) Options(k *Kind, node string, servers []string) wasm.Options {
 		o.Args = append(o.Args, arg)
 	}
 	for _, v := range k.Env {
-		value := r.cluster.Values[k.knob(v.Name)]
+		value := r.knobs[k.knob(v.Name)]
 		if !v.Verbatim {
 			value = expand(value)
 		}

@@ -30,7 +30,7 @@ var BuildFolder = func(path string, tags []string) (*wasm.Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	return code, locate.TellTest(path)
+	return code, locate.NoteSource(path, tags...)
 }
 
 // Build builds the default version.

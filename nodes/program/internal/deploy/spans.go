@@ -76,7 +76,7 @@ func (r *Running) export(p *sim.Proc, e inventory.Export) {
 	skew := p.Now().Sub(sim.Epoch) - p.World().Now()
 	e.Node, e.Start = p.Node().Name(), r.Date.Add(skew)
 	for _, see := range r.exports.watchers {
-		see(e)
+		see(r.maskExport(e))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/internal/base/textfile/yamlfile"
 	"github.com/orrery-sim/orrery/internal/importer/compose"
@@ -39,7 +40,7 @@ func newStandIn(name string, s *standin.StandIn, at *yaml.Node) *Kind {
 // set gives a variable a value. An empty value does not replace another.
 func (k *Kind) set(name, value string) {
 	if i := slices.IndexFunc(k.Env, func(v Variable) bool { return v.Name == name }); i < 0 {
-		k.Env = append(k.Env, Variable{Name: name, Values: []string{value}, Verbatim: true})
+		k.Env = append(k.Env, Variable{Name: name, Values: []string{value}, Verbatim: true, Private: secret.IsName(name)})
 	} else if value != "" {
 		k.Env[i].Values = []string{value}
 	}

@@ -74,7 +74,7 @@ func newGuest(p *sim.Proc, o *Options) *guest {
 		if len(g.last) == 0 {
 			return nil
 		}
-		return []sim.Field{{Name: "printed", Value: stamp.ReplaceAllString(g.last[len(g.last)-1], "")}}
+		return []sim.Field{{Name: "printed", Value: stamp.ReplaceAllString(o.Secrets.Mask(g.last[len(g.last)-1]), "")}}
 	})
 	p.OnTerminate(func(p *sim.Proc) {
 		if g.signals.send(g, sigterm) {

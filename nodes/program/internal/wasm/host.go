@@ -15,6 +15,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/sys"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/nodes/program/maelstrom"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -129,6 +130,8 @@ func (g *guest) run(prog *Program) (status uint32) {
 type Options struct {
 	Args []string // after the program's name
 	Env  []string // "NAME=value"
+
+	Secrets *secret.Set // to hide in the state that the node shows, or nil
 
 	Folder string        // in which the program starts; "" is the root
 	Files  *Installation // of this node, or nil
