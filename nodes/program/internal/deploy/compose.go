@@ -176,7 +176,7 @@ func kindOfService(at *yaml.Node, s *compose.Service) *Kind {
 		k.Env = append(k.Env, Variable{Name: name, Values: []string{s.Env[name]}, Verbatim: true, Private: true})
 	}
 	for _, path := range slices.Sorted(maps.Keys(s.Files)) {
-		k.addFile(File{Path: path, Content: s.Files[path], Verbatim: true})
+		k.addFile(File{Path: path, Content: s.Files[path], Verbatim: true, InImage: true})
 	}
 	return k
 }

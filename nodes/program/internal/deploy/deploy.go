@@ -76,6 +76,7 @@ type File struct {
 	Path     string
 	Content  string
 	Verbatim bool // it has no placeholders
+	InImage  bool // it comes from a Dockerfile or a mount, and reaches the disk only when the program changes it
 }
 
 // defaultDisk keeps a program that never stops to write from filling the memory of the simulation.

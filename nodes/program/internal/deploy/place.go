@@ -163,7 +163,11 @@ func (r *Running) Options(k *Kind, node string, servers []string) wasm.Options {
 		if !f.Verbatim {
 			f.Content = expand(f.Content)
 		}
-		o.Files.Add(f.Path, f.Content)
+		if f.InImage {
+			o.Files.AddToImage(f.Path, f.Content)
+		} else {
+			o.Files.Add(f.Path, f.Content)
+		}
 	}
 	return o
 }

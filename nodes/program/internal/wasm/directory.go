@@ -22,7 +22,7 @@ var fixedDirs = []string{"", "tmp", "etc", "dev"}
 type directory struct {
 	noClose
 	name    string    // "" is the root
-	f       *sim.File // nil for fixedDirs
+	f       *sim.File // nil for fixedDirs and in the image
 	entries []entry
 	at      int64 // in entries
 }
@@ -38,7 +38,7 @@ func (d *directory) size() int64                      { return int64(len(d.entri
 func (d *directory) read(*guest, []byte) (int, errno) { return 0, eIsDir }
 
 func (g *guest) isDir(name string) bool {
-	return slices.Contains(fixedDirs, name) || g.p.Exists(name+"/")
+	return slices.Contains(fixedDirs, name) || g.p.Exists(name+"/") || g.image().has(name+"/")
 }
 
 func parent(name string) string { return name[:max(strings.LastIndexByte(name, '/'), 0)] }
@@ -67,9 +67,11 @@ func (g *guest) find(name string) file {
 	switch {
 	case g.p.Exists(name + "/"):
 		return &directory{name: name, f: g.onDisk(name + "/")}
+	case g.image().has(name): // the disk can have an incomplete copy
+		return &systemFile{name: name, content: g.image().contents[name]}
 	case g.p.Exists(name):
 		return &diskFile{f: g.onDisk(name)}
-	case slices.Contains(fixedDirs, name):
+	case g.isDir(name):
 		return &directory{name: name}
 	}
 	switch name {
@@ -164,7 +166,9 @@ func (g *guest) list(dir string) (entries []entry) {
 	if dir != "" {
 		dir += "/"
 	}
-	for _, name := range g.p.Files() {
+	names := slices.Concat(g.p.Files(), g.image().names(dir))
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
 		rest, ok := strings.CutPrefix(name, dir)
 		if rest = strings.TrimSuffix(rest, "/"); ok && rest != "" && !strings.Contains(rest, "/") {
 			s := g.status(g.find(dir + rest))
@@ -204,8 +208,11 @@ func (g *guest) changedEntry(name string, err error) errno {
 
 // openFile is the system call open, for a resolved name.
 func (g *guest) openFile(name string, flags uint64, mode uint32) (file, errno) {
-	f := g.find(name)
 	writes := flags&openAccess != openRead
+	if (writes || flags&openTruncate != 0) && g.image().has(name) {
+		g.copyUp(name)
+	}
+	f := g.find(name)
 	if _, isSystem := f.(*systemFile); isSystem && writes {
 		return nil, g.lack("changes of /"+name, eAccess)
 	}
@@ -248,17 +255,17 @@ func (g *guest) unlink(name string) errno {
 	if g.isDir(name) {
 		return eIsDir
 	}
-	return g.changedEntry(name, g.p.Remove(name))
+	return g.changedEntry(name, g.remove(name))
 }
 
 func (g *guest) removeDir(name string) errno {
 	switch {
-	case g.p.Exists(name):
+	case g.p.Exists(name), g.image().has(name):
 		return eNotDir
 	case len(g.list(name)) > 0:
 		return eNotEmpty
 	}
-	return g.changedEntry(name, g.p.Remove(name+"/"))
+	return g.changedEntry(name, g.remove(name+"/"))
 }
 
 func (g *guest) link(from, to string) errno {
@@ -268,6 +275,7 @@ func (g *guest) link(from, to string) errno {
 	case g.find(to) != nil:
 		return eExist
 	}
+	g.copyUp(from)
 	return g.changedEntry(to, g.p.Link(from, to))
 }
 
@@ -288,6 +296,8 @@ func (g *guest) rename(from, to string) errno {
 	default:
 		slash = "/"
 	}
+	g.copyUp(from)
+	g.copyUp(to) // a crash can undo the rename
 	err := g.p.Rename(from+slash, to+slash)
 	must(g.changedEntry(from, err))
 	return g.changedEntry(to, nil)

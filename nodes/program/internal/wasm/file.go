@@ -219,7 +219,7 @@ func (g *guest) truncate(opened file, size int64) errno {
 
 // syncer returns the function that makes a file or a directory durable.
 func (g *guest) syncer(f file, sync func(*sim.File, *sim.Proc) error) func(*sim.Proc) error {
-	switch f := f.(type) {
+	switch f := g.copiedUp(f).(type) {
 	case *diskFile:
 		must(g.writeMapped(f.f))
 		return func(p *sim.Proc) error { return sync(f.f, p) }
@@ -229,7 +229,7 @@ func (g *guest) syncer(f file, sync func(*sim.File, *sim.Proc) error) func(*sim.
 	panic(eInval)
 }
 
-// A systemFile has a content that follows from the world, such as /etc/hosts.
+// A systemFile has a content that follows from the world, such as /etc/hosts, or from the [image].
 type systemFile struct {
 	noClose
 	name, content string

@@ -15,14 +15,17 @@ type Installation struct {
 
 	files []installedFile
 	done  bool
+	image image
 }
 
 type installedFile struct{ name, content string }
 
 // Add adds a file, and the folders in its path.
 func (in *Installation) Add(name, content string) {
-	in.files = append(in.files, installedFile{strings.TrimPrefix(path.Join("/", name), "/"), content})
+	in.files = append(in.files, installedFile{nameOf(name), content})
 }
+
+func nameOf(file string) string { return strings.TrimPrefix(path.Join("/", file), "/") }
 
 // install returns when all files are durable. It waits for the end of faults of the disk.
 func (in *Installation) install(p *sim.Proc) {
@@ -30,7 +33,8 @@ func (in *Installation) install(p *sim.Proc) {
 	if in == nil || in.done && len(p.Files()) > 0 {
 		return
 	}
-	in.done = false
+	clear(in.image.gone) // the copies are gone with the disk
+	in.done = len(in.files) == 0 && in.Folder == ""
 	for start, first := p.Elapsed(), true; !in.done; first = false {
 		err := in.write(p)
 		if in.done = err == nil; in.done {

@@ -308,6 +308,7 @@ func (g *guest) access(f file, wanted uint64) errno {
 }
 
 func (g *guest) chmod(f file, mode uint64) errno {
+	f = g.copiedUp(f)
 	if a := attributesOf(f); a != nil {
 		a.Mode = g.status(f).Mode&modeType | uint32(mode)&0o7777
 	}

@@ -65,7 +65,10 @@ func (g *guest) take(l lock, wait bool) (uint64, errno) {
 // unlockOnClose frees the locks of the process on a file, and after the last descriptor those of the open file.
 func (g *guest) unlockOnClose(f file, last bool) {
 	if len(g.locks) > 0 {
-		inode := g.status(f).Number
+		if opened, ok := f.(*systemFile); ok && g.image().has(opened.name) {
+			return // a lock would have copied it up
+		}
+		inode := g.status(g.copiedUp(f)).Number
 		g.locks = slices.DeleteFunc(g.locks, func(l lock) bool { return l.owner == nil && l.inode == inode || last && l.owner == f })
 	}
 }
@@ -77,7 +80,7 @@ func (g *guest) sysFlock(a arguments) (uint64, errno) {
 	if kind < 0 {
 		return 0, eInval
 	}
-	l := lock{inode: g.status(f).Number, owner: f, whole: true, to: math.MaxInt64, kind: uint16(kind)}
+	l := lock{inode: g.status(g.copiedUp(f)).Number, owner: f, whole: true, to: math.MaxInt64, kind: uint16(kind)}
 	if g.conflict(l) != nil { // a conversion gives up the old lock first
 		g.locks = slices.DeleteFunc(g.locks, func(held lock) bool { return held.whole && held.owner == f })
 	}
@@ -86,7 +89,7 @@ func (g *guest) sysFlock(a arguments) (uint64, errno) {
 
 // lockRange carries out a command of fcntl with the struct flock at an address.
 func (g *guest) lockRange(opened file, command, address uint64) (uint64, errno) {
-	f, ok := opened.(*diskFile)
+	f, ok := g.copiedUp(opened).(*diskFile)
 	if !ok {
 		return 0, eBadf
 	}

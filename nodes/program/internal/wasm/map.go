@@ -120,7 +120,7 @@ func (g *guest) sysMmap(a arguments) (uint64, errno) {
 		return 0, eInval
 	}
 	if m.size = m.asked; a[3]&mapAnonymous == 0 {
-		f, ok := g.file(a[4]).(*diskFile)
+		f, ok := g.copiedUp(g.file(a[4])).(*diskFile)
 		switch {
 		case !ok:
 			return 0, eNoDev
