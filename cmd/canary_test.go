@@ -45,13 +45,16 @@ secrets: {key: {file: key.txt}}`,
 		"leaks.yaml": `scenario: leaks
 compose: compose.yaml
 programs: {api: {env: {OWN: "amqp://ann:CANARY-in-url@queue"}}}
-http: {read: "GET :8080/{key}", write: "PUT :8080/{key} {value}"}
+http: {read: "GET :8080/wrong/{key}", write: "PUT :8080/{key} {value}"}
 prints: {sometimes: [of-dotenv]}
 workload: {clients: 2, every: 100ms}
 faults: ["at 300ms for 100ms: crash api"]
 run: 1s
 settle: 0s`,
-		"rules.yml": "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]",
+		"unreadable.yaml": "scenario: unreadable\ncompose: .\nhttp: {read: 'GET :8080/{key}', write: 'PUT :8080/{key} {value}'}\nrun: 1s",
+		"users.yaml":      "scenario: users\ncompose: .\nusers: {look: [{request: GET :8080/, expect: 404}]}\nrun: 1s",
+		"calm.yaml":       "scenario: calm\ncompose: .\nhttp: {get: GET :8080/, post: GET :8080/}\nworkload: {clients: 2, every: 100ms}",
+		"rules.yml":       "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]",
 	} {
 		tree[name] = &fstest.MapFile{Data: []byte(text)}
 	}
@@ -67,6 +70,7 @@ var canaryLines = []string{
 		"--log out/a.log --metrics out/a.om --traces out/a.otlp.json --profile out/a.pprof",
 	"run leaks.yaml --json --knob api.OWN=redis://:CANARY-typed@cache --report out/c.html --log out/a.loki.json --traces out/a.jaeger.json",
 	"run leaks.yaml --knob api.MODE=exit --player out/d.html",
+	"run unreadable.yaml --player out/e.html", "run users.yaml --player out/f.html --history out/a.edn",
 	"run . --real --json --for 1s",
 	"sweep leaks.yaml --seeds 2 --json --cover out/a.cover",
 	"prove leaks.yaml --below 60% --from 1",
@@ -75,7 +79,7 @@ var canaryLines = []string{
 	"trace leaks.yaml", "trace leaks.yaml --why violation",
 	"odds leaks.yaml --futures 2", "crashpoints leaks.yaml",
 	"alerts rules.yml leaks.yaml --test out/a.yaml",
-	"incidents leaks.yaml --count 1 --output out/incidents",
+	"incidents calm.yaml --count 1 --output out/incidents",
 	"explain leaks.yaml", "import compose.yaml",
 }
 

@@ -37,8 +37,12 @@ func answer(c net.Conn, body string) {
 		if strings.HasPrefix(lines.Text(), "PUT") {
 			status = "500 "
 		}
+		if strings.HasPrefix(lines.Text(), "GET /wrong") {
+			body = "424242"
+		}
 		if lines.Text() == "" {
-			fmt.Fprintf(c, "HTTP/1.1 %s%s\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", status, os.Getenv("API_KEY"), len(body), body)
+			const format = "HTTP/1.1 %s%s\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
+			fmt.Fprintf(c, format, status, os.Getenv("API_KEY"), len(body), body)
 			return
 		}
 	}
