@@ -281,6 +281,9 @@ func splitWords(text string) (words []string) {
 	if json.Unmarshal([]byte(text), &words) == nil {
 		return words
 	}
+	if !strings.ContainsAny(text, "\"'`\\()<>|&;") { // the time of the library grows with the square of a word's length
+		return strings.Fields(text)
+	}
 	words, err := shellwords.Parse(text)
 	if err != nil {
 		return strings.Fields(text)
