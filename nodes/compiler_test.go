@@ -39,7 +39,7 @@ func TestHashesWithOtherGo(t *testing.T) {
 	}
 	if *otherGo == runtime.Version() { // this is the copy
 		t.Log(strings.Join(lines, "\n"))
-		t.Skipf("there is nothing to compare, because %s has compiled this test", runtime.Version())
+		t.Skipf("the other Go is the same: %s has compiled this test", runtime.Version())
 	}
 	c := exec.Command("go", "test", "-vet=off", "-count=1", "-v", "-run", "^"+t.Name()+"$", "-other-go", *otherGo)
 	c.Env = append(os.Environ(), "GOROOT=", "GOTOOLCHAIN="+*otherGo)
