@@ -3,8 +3,10 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/exchange"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -56,6 +58,8 @@ func (r *Run) findEvidence(res *Result) {
 			if v.Who != "" { // else it has not happened
 				res.Moments = append(res.Moments, Moment(v))
 			}
+		case exchange.Wrong:
+			res.Explain = strings.TrimSpace(res.Reason + "\n" + v.Explain())
 		case checker.Operation:
 			res.Operations = append(res.Operations, v)
 		case interface{ Operation() workload.Op }:

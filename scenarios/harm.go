@@ -19,6 +19,8 @@ type ErrorCount struct {
 	Count      int           `json:"count"`
 	Operations []string      `json:"operations"` // their names, such as read
 	Longest    time.Duration `json:"longest_ns"` // that a client waited for this error
+
+	Example string `json:"example,omitempty"` // of an HTTP status: the start of its most frequent body
 }
 
 // errorCounts has the errors of a run, in the order in which they first occurred.
@@ -154,7 +156,11 @@ func (r *Report) writeHarm(b *strings.Builder) {
 		if len(e.Operations) > most {
 			names = record.Count(len(e.Operations), "kind") + " of operations"
 		}
-		errs = append(errs, fmt.Sprintf("%s x %.100q (%s)", words.Grouped(e.Count), e.Error, names))
+		line := fmt.Sprintf("%s x %.100q (%s)", words.Grouped(e.Count), e.Error, names)
+		if e.Example != "" {
+			line += ", such as: " + e.Example
+		}
+		errs = append(errs, line)
 	}
 	if len(r.Errors) > most {
 		errs = append(errs, fmt.Sprintf("... and %d more (--json shows all)", len(r.Errors)-most))

@@ -290,6 +290,7 @@ func (r *Run) count(rep *Report) {
 	r.finishClients()
 	rep.Phases, rep.Outages = r.clients.phases, r.clients.outages
 	rep.Errors, rep.loadEnd = r.clients.errors, min(r.clients.loadEnd, rep.At)
+	r.examples.addTo(rep.Errors)
 	rep.Outage, rep.Longest = total(rep.Outages)
 	for _, n := range w.Nodes() {
 		rep.Syncs += n.Usage(sim.DiskSync).Count

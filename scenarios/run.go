@@ -93,6 +93,7 @@ type Run struct {
 	storm    faults.Schedule // drawn from the seed
 	faults   faults.Schedule // the scenario's, the storm's and those of the options
 	served   []Served
+	examples errorExamples
 	identity runIdentity // once it has been judged
 
 	atStart map[string]int // the chances when the first client connected; nil before

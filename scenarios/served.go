@@ -43,6 +43,8 @@ func (a attributed) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (chec
 	value, outcome := a.Attributed.Do(p, op, timeout)
 	if outcome == checker.OutcomeOK {
 		a.run.served = addServed(a.run.served, Served{op.Name, a.run.Cluster.roleOf(a.Server()), 1})
+	} else {
+		a.run.examples.add(p.Err())
 	}
 	return value, outcome
 }

@@ -56,6 +56,9 @@ type DiskConfig struct {
 	//   - If the disk is full, files can still grow to the end of their last block of 4 KiB,
 	//     so appends often write a part of the data. Holes need no space, but writes to them do.
 	Ext4 bool
+
+	// Root stands before the names in [Event.ChangedFiles], such as "/" if a program knows its files by absolute paths.
+	Root string
 }
 
 // normalize fills in defaults. It panics if a value is impossible.
@@ -232,11 +235,13 @@ func (d *Disk) Wipe() {
 }
 
 // emitNote emits an event for a change that no process asked for, such as a fault.
-func (d *Disk) emitNote(text string, sum, arg uint64) {
+func (d *Disk) emitNote(text string, sum, arg uint64) { d.emitWithBody(text, sum, arg, nil) }
+
+func (d *Disk) emitWithBody(text string, sum, arg uint64, body any) {
 	w := d.node.w
 	caller := w.running
 	w.running = nil // for observers
-	w.emit(&fact{kind: KindDisk, node: d.node, cause: w.cause, arg: arg, sum: mix(hashString(text), sum), text: text})
+	w.emit(&fact{kind: KindDisk, node: d.node, cause: w.cause, arg: arg, sum: mix(hashString(text), sum), text: text, body: body})
 	w.running = caller
 }
 

@@ -28,18 +28,23 @@ func (d *Disk) crash() {
 		d.catchUp(nil)
 	}
 	var t crashLoss
+	var damaged []string
+	before := d.namesInJournal()
 	r := d.crashRand("")
 	undone := d.rollBackJournal(&r, &t)
 	for _, name := range d.Files() {
 		if in := d.files[name]; len(in.changes) > 0 {
-			r := d.crashRand(name)
+			r, lost, size := d.crashRand(name), t.lost, in.data.size
 			in.crash(d, &r, undone, &t)
 			d.recount(in)
+			if t.lost > lost || in.data.size != size {
+				damaged = append(damaged, name)
+			}
 		}
 	}
 	d.committed = d.lastChange
 	if t.writes+t.entries > 0 {
-		d.emitNote(t.String(), t.digest, uint64(t.lost+t.undone))
+		d.emitWithBody(t.String(), t.digest, uint64(t.lost+t.undone), d.describeChanges(damaged, before))
 	}
 }
 

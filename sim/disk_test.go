@@ -240,7 +240,7 @@ func TestDiskEvents(t *testing.T) {
 		`1ms disk 0 "remove g"`, `1ms disk-end 5 "remove g" file does not exist`,
 		`1ms disk 2 "rot f: bits flipped"`,
 		`1ms disk 0 "degrade: slow 2x, full"`, `1ms disk 0 "restore: slow 2x, full"`,
-		`1s disk 2 "crash: 1 of 1 unsynced writes lost or torn, 1 of 1 metadata operations undone"`,
+		`1s disk 2 "crash: 1 of 1 unsynced writes lost or torn, 1 of 1 metadata operations undone" (f, g)`,
 		`1s disk 3 "wipe"`,
 	}
 	var lines []string

@@ -63,11 +63,11 @@ func (s *Stream) Close() error {
 // HTTP is an HTTP client for code that runs inside the simulation. It keeps one connection to each server.
 // The zero HTTP is ready to use.
 type HTTP struct {
-	open  map[string]*exchange
+	open  map[string]*httpConn
 	plant *requestPlant // nil except in the runs of a control
 }
 
-type exchange struct {
+type httpConn struct {
 	*Stream
 	in *bufio.Reader
 }
@@ -98,7 +98,7 @@ func (h *HTTP) exchange(p *sim.Proc, request *http.Request, timeout time.Duratio
 		if err != nil {
 			return 0, "", fmt.Errorf("%w: %w", ErrNotSent, err)
 		}
-		c = &exchange{s, bufio.NewReader(s)}
+		c = &httpConn{s, bufio.NewReader(s)}
 	}
 	c.p, c.end = p, end
 	var out strings.Builder
@@ -113,7 +113,7 @@ func (h *HTTP) exchange(p *sim.Proc, request *http.Request, timeout time.Duratio
 			status, answer = response.StatusCode, string(all)
 			if err == nil && !response.Close {
 				if h.open == nil {
-					h.open = map[string]*exchange{}
+					h.open = map[string]*httpConn{}
 				}
 				h.open[to] = c
 				return status, answer, nil

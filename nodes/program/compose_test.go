@@ -73,6 +73,7 @@ func TestShop(t *testing.T) {
 				o.Seed++
 			}
 			told, err := story.Tell(context.Background(), s, o, report) // it also checks that the run repeats
+			t.Logf("seed %d:\n%v", o.Seed, told)
 			if err != nil || told == nil || !regexp.MustCompile(tells).MatchString(told.String()) {
 				t.Errorf("seed %d is %s: %s\n%v\n%v", o.Seed, report.Status, report.Reason, told, err)
 			}

@@ -95,6 +95,9 @@ type confirmed struct {
 	values map[string]string // of its request
 }
 
+// at returns the JSON value at a path in the answer.
+func (c confirmed) at(path string) string { return gjson.Get(c.body, fillPath(path, c.values)).Raw }
+
 // send stands in for [HTTP.exchange].
 func (x *requestPlant) send(p *sim.Proc, client *HTTP, r filled, timeout time.Duration) (int, string, error) {
 	if r.name() != x.control.Target {
@@ -188,8 +191,8 @@ func (x *requestPlant) confirmation(r filled) (answer response, valid bool) {
 		if slices.ContainsFunc(later, func(s *step) bool { return strings.Contains(fmt.Sprint(s.headers), "{"+saved.name+"}") }) {
 			return answer, false // a token that is made up would be refused, whether or not the service has stored it
 		}
-		id, old := gjson.Get(answer.body, saved.value), gjson.Get(last.body, saved.value)
-		if id.Raw != old.Raw || old.Raw == gjson.Get(before.body, saved.value).Raw {
+		id, old := gjson.Get(answer.body, fillPath(saved.value, r.values)), last.at(saved.value)
+		if id.Raw != old || old == before.at(saved.value) {
 			continue // it comes from the request, or it is constant
 		}
 		if id.Index == 0 || id.Type != gjson.String && id.Type != gjson.Number {
@@ -198,11 +201,7 @@ func (x *requestPlant) confirmation(r filled) (answer response, valid bool) {
 		x.madeUp++
 		answer.body = answer.body[:id.Index] + unusedID(id.Raw, x.madeUp) + answer.body[id.Index+len(id.Raw):]
 	}
-	return answer, s.accepts(answer, r.values)
-}
-
-func (s *step) accepts(answer response, values map[string]string) bool {
-	return s.judge(answer.status, answer.body, maps.Clone(values)) == ""
+	return answer, s.judge(answer.status, answer.body, maps.Clone(r.values)) == nil
 }
 
 // stepOf returns the step that sends a request, and those after it. It returns nil for the field http.

@@ -2,12 +2,12 @@ package program
 
 import (
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/exchange"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
@@ -50,17 +50,17 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		ofServer.add(p, passed, "")
 		return value, checker.OutcomeOK
 	case err == nil && lacks && (reads || op.Name == "dequeue"):
-		ofRequest.add(p, declined, statusText(status))
+		ofRequest.add(p, declined, statusText(status, body))
 		ofServer.add(p, passed, "")
 		return r.nothing(), checker.OutcomeOK
 	}
 	isRefused := errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status)
 	if err == nil {
-		err = errors.New(statusText(status))
+		err = exchange.StatusError{Status: status, Body: body}
 	}
 	p.SetErr(err)
-	ofRequest.add(p, failed, err.Error())
-	ofServer.add(p, failed, err.Error())
+	ofRequest.add(p, failed, exchange.Describe(err))
+	ofServer.add(p, failed, exchange.Describe(err))
 	s.at++
 	if reads || isRefused {
 		return checker.Nil, checker.OutcomeFailed
@@ -68,4 +68,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	return checker.Nil, checker.OutcomeUnknown
 }
 
-func statusText(status int) string { return fmt.Sprint("HTTP status ", status) }
+// statusText returns a status with the start of its body.
+func statusText(status int, body string) string {
+	return exchange.Describe(exchange.StatusError{Status: status, Body: body})
+}

@@ -32,11 +32,11 @@ settle: 1s
 	}
 	defer r.Close()
 	report := r.Execute(nil)
-	if len(report.Errors) != 1 || report.Errors[0].Error != "HTTP status 404" {
+	if len(report.Errors) != 1 || report.Errors[0].Error != "HTTP status 404" || report.Errors[0].Example != "404 page not found" {
 		t.Errorf("errors: %v", report.Errors)
 	}
 	told, err := story.Tell(t.Context(), s, r.Options, report)
-	if err != nil || !strings.Contains(told.String(), "HTTP status 404") || strings.Contains(told.String(), "paused") {
+	if err != nil || !strings.Contains(told.String(), "404 page not found") || strings.Contains(told.String(), "paused") {
 		t.Errorf("%v\n%s", err, told)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/internal/base/exchange"
 	"github.com/orrery-sim/orrery/internal/base/suggest"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
@@ -165,6 +166,7 @@ type user struct {
 	all    *state
 	client HTTP
 	asked  string
+	trail  trail
 }
 
 func (d *deployment) connectUser(c *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -179,11 +181,12 @@ func (u *user) Server() string { return u.asked }
 func (u *user) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	j := u.users[slices.IndexFunc(u.users, func(j journey) bool { return j.name == op.Name })]
 	values := map[string]string{"key": op.Key, "unique": op.Input.String(), "user": p.Node().Name()}
+	u.trail.begin(j.name)
 	for i, s := range j.steps {
 		status, body, err := u.try(p, s, values, timeout)
 		tally := u.all.tallies.of(s)
 		if err != nil {
-			tally.add(p, failed, err.Error())
+			tally.add(p, failed, exchange.Describe(err))
 			if p.SetErr(err); i == 0 && s.tries == 1 && errors.Is(err, ErrNotSent) {
 				return checker.Nil, checker.OutcomeFailed
 			}
@@ -193,14 +196,12 @@ func (u *user) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.V
 			p.Chance(expected)
 		}
 		if slices.Index(s.expect, status) > 0 {
-			tally.add(p, declined, statusText(status))
+			tally.add(p, declined, statusText(status, body))
 			break
 		}
 		tally.add(p, passed, "")
-		if wrong := s.judge(status, body, values); wrong != "" {
-			_, path, _ := strings.Cut(fill(s.target, values, inURL), "/")
-			p.Fail(expected, "%s answered %s /%s of %s with %s: expected %s",
-				u.asked, s.method, path, p.Node().Name(), clip(strings.Join(strings.Fields(fmt.Sprint(status, " ", body)), " ")), wrong)
+		if wrong := s.judge(status, body, values); wrong != nil {
+			u.trail.fail(p, *wrong)
 			return checker.Nil, checker.OutcomeUnknown
 		}
 		if s.sleep > 0 {
@@ -218,16 +219,17 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 			p.Sleep(pause)
 		}
 		u.asked = sim.Pick(p.Rand("users"), s.servers(u.all.Running))
-		if status, body, err = s.send(p, &u.client, u.asked, values, timeout); err != nil {
+		if status, body, err = u.send(p, s, values, try, timeout); err != nil {
 			u.all.tallies.of(u.asked).add(p, failed, err.Error())
 			continue
 		}
 		temporary := status >= 500 || status == 408 || status == 429
-		u.all.tallies.of(u.asked).add(p, s.serverResult(status), statusText(status))
+		u.all.tallies.of(u.asked).add(p, s.serverResult(status), statusText(status, body))
 		if status/100 == 2 || slices.Contains(s.expect, status) || s.isJudged() && !temporary {
 			return status, body, nil
 		}
-		if err = errors.New(statusText(status)); !temporary {
+		err = exchange.StatusError{Status: status, Body: body}
+		if !temporary {
 			break
 		}
 	}
@@ -245,26 +247,32 @@ func (s *step) serverResult(status int) result {
 	return failed
 }
 
-// judge returns what an answer should have been, or "". It adds the values that the step saves.
-func (s *step) judge(status int, body string, values map[string]string) string {
+// judge returns what is wrong with an answer, or nil. It adds the values that the step saves.
+func (s *step) judge(status int, body string, values map[string]string) *exchange.Wrong {
 	switch {
 	case s.expect == nil && status/100 != 2:
-		return "a status from 200 to 299"
+		return &exchange.Wrong{Expected: "a status from 200 to 299"}
 	case s.expect != nil && status != s.expect[0]:
-		return "status " + strings.ReplaceAll(strings.Trim(fmt.Sprint(s.expect), "[]"), " ", " or ")
+		return &exchange.Wrong{Expected: "status " + strings.ReplaceAll(strings.Trim(fmt.Sprint(s.expect), "[]"), " ", " or ")}
 	}
 	for _, p := range s.has {
-		want := fill(p.value, values, verbatim)
-		if part, found := lookUp(body, fillPath(p.name, values)); !found || !equals(part, want) {
-			return fmt.Sprintf("%s at %s", want, p.name)
+		want, path := fill(p.value, values, verbatim), fillPath(p.name, values)
+		part, found := lookUp(body, path)
+		if found && equals(part, want) {
+			continue
 		}
+		wrong := &exchange.Wrong{Expected: fmt.Sprintf("%s at %s", want, path), Path: path, Wanted: want}
+		if found {
+			wrong.Got = part.Raw
+		}
+		return wrong
 	}
 	for _, p := range s.save {
 		part, found := lookUp(body, fillPath(p.value, values))
 		if !found {
-			return "JSON with a value at " + p.value
+			return &exchange.Wrong{Expected: "JSON with a value at " + p.value}
 		}
 		values[p.name] = textOf(part)
 	}
-	return ""
+	return nil
 }

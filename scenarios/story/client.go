@@ -8,6 +8,7 @@ import (
 
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
+	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 	"github.com/orrery-sim/orrery/sim/record"
@@ -477,7 +478,7 @@ func (t *telling) crashed(node string, from, to uint64, weight int) (crash *sim.
 	t.find(crash.Number, min(crash.Number+200, t.run.Events()), func(e *sim.Event) bool {
 		return e.Node == node && e.At == crash.At && lost.add(e)
 	})
-	if lost == (undone{}) {
+	if lost.isEmpty() {
 		t.say(weight, crash.Number, nil, "%s.", record.Headline(crash))
 	} else {
 		t.say(weight, crash.Number, nil, "%s and loses %v.", record.Headline(crash), lost)
@@ -500,13 +501,21 @@ func (t *telling) breaksRuleAtStart(boot *sim.Event) bool {
 }
 
 // undone is what disks have lost in crashes.
-type undone struct{ writes, operations int }
+type undone struct {
+	writes, operations int
+	files              []string
+}
+
+func (u undone) isEmpty() bool { return u.writes+u.operations+len(u.files) == 0 }
 
 // add reports whether an event tells what a crash did to a disk, and adds that.
 func (u *undone) add(e *sim.Event) bool {
 	writes, operations, ok := e.CrashLoss()
 	u.writes += writes
 	u.operations += operations
+	for _, name := range e.ChangedFiles() {
+		u.files = append(u.files, escape.Line(name))
+	}
 	return ok
 }
 
@@ -518,7 +527,10 @@ func (u undone) String() string {
 	if u.operations > 0 {
 		parts = append(parts, record.Count(u.operations, "unsynced file operation"))
 	}
-	return list(parts)
+	if len(u.files) == 0 {
+		return list(parts)
+	}
+	return cmp.Or(list(parts), "unsynced data") + ", in " + list(slices.Compact(slices.Sorted(slices.Values(u.files))))
 }
 
 // result tells what an operation returned, and from which node. If it should have reflected a write, its news, this can be

@@ -219,7 +219,7 @@ func (t *telling) stopped(from uint64) {
 			return e.At > f.At
 		})
 		text := t.effect(f)
-		if lost != (undone{}) {
+		if !lost.isEmpty() {
 			text = fmt.Sprintf("%s, which undoes %v.", strings.TrimSuffix(text, "."), lost)
 		}
 		t.say(92-5*told, f.Event, nil, "%s", text)

@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -107,10 +108,20 @@ func (o *outage) commonError() {
 	}
 	for _, op := range o.ops {
 		if n := count[op.Error]; op.Error != "" && 2*n > len(o.ops) {
-			o.say(86, op.ReturnEvent, nil, "%s failed operations end with the error %q.", o.most(n), op.Error)
+			o.say(86, op.ReturnEvent, nil, "%s failed operations end with the error %q%s.", o.most(n), op.Error, o.exampleOf(op.Error))
 			return
 		}
 	}
+}
+
+// exampleOf returns an addition to the sentence about an error: how the body of such an answer begins.
+func (o *outage) exampleOf(failure string) string {
+	for _, e := range o.report.Errors {
+		if e.Error == failure && e.Example != "" {
+			return ". One such answer says: " + strings.TrimSuffix(e.Example, ".")
+		}
+	}
+	return ""
 }
 
 // most begins a sentence about some operations that are most of the sample. They are most of all only if the others cannot

@@ -108,11 +108,7 @@ func (t *telling) statements(c *scenarios.Result) bool {
 	}
 	t.end = end
 	for i, s := range told {
-		result := ""
-		if s.Result != "" {
-			result = ", and gets " + s.Result
-		}
-		t.say(95, s.event, []string{s.client, s.server}, "%s%s runs %s on %s%s.", s.client, another(told, i), s.Text, s.server, result)
+		t.say(95, s.event, []string{s.client, s.server}, "%s%s runs %s on %s%s.", s.client, another(told, i), s.Text, s.server, s.gets())
 	}
 	if len(ops) > 0 {
 		t.result(&ops[0], nil, 100)

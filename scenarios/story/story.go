@@ -162,7 +162,7 @@ func of(run *record.Run, report *scenarios.Report, harm *trouble, without map[ui
 		if t.point() {
 			t.follows = report.Point().About
 		}
-	case t.statements(c):
+	case t.wrongAnswer(c), t.row(c), t.statements(c):
 	case len(c.Operations) > 0 && c.Event != 0 && c.Event == c.Operations[0].ReturnEvent:
 		t.end = c.Event
 		for _, m := range c.Moments {

@@ -145,7 +145,7 @@ settle: 0s
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{", and n1 confirms it before it is on disk.\n", " n1 crashes and loses 1 unsynced file operation.\n"} {
+	for _, want := range []string{", and n1 confirms it before it is on disk.\n", " n1 crashes and loses 1 unsynced file operation, in "} {
 		if told == nil || !strings.Contains(told.String(), want) {
 			t.Errorf("%q is missing in the story of %s\n%v", want, report.Reason, told)
 		}

@@ -6,7 +6,14 @@ import (
 )
 
 // Row is a row that a query has returned. It has a value for each column.
-type Row struct{ Columns, Values []string }
+type Row struct {
+	Columns, Values []string
+
+	// These say where the row comes from, if it breaks a claim.
+	Server  string
+	Since   uint64   // the event at which the query first returned it
+	Sources []Source // none if they are unknown
+}
 
 // String renders "id=7, stock=-1", with the beginnings of long values.
 func (r Row) String() string {

@@ -57,6 +57,7 @@ var exceptions = []exception{
 	{"nodes/program/internal/wasm/memory_linux.go", "outside", "the memory of programs lies outside of Go's heap"},
 	{"nodes/program/client.go", "outside", "it uses package net/http only to encode requests and decode answers"},
 	{"nodes/program/request.go", "outside", "it uses the packages net/http and net/url only to encode requests"},
+	{"nodes/program/controls_requests.go", "outside", "it uses package net/http only to copy requests"},
 	{"nodes/program/stubs.go", "outside", "it uses package net/http only to decode requests"},
 	{"checker/recorder.go", "clock sync", "the clients of a real system run in parallel and in real time"},
 	{"internal/dev/steady/steady.go", "init", "it is imported for the effect of its init function"},

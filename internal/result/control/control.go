@@ -92,7 +92,7 @@ type trial struct {
 }
 
 func (t *trial) isSettled() bool {
-	const enough = 2 // runs to see that there is nothing to hit, or nothing to harm
+	const enough = 2 // runs to see that it finds no place, or does no harm
 	if t.Plant == nil || t.noticedBy != "" {
 		return true
 	}

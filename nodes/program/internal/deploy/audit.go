@@ -116,7 +116,7 @@ func (r *Running) askAll(p *sim.Proc, session *installed.Session, server, snapsh
 		// While the servers start, they may still be filling the tables. Without clients, nothing says when they are ready.
 		isDue := !a.Finally && (r.IsReady() || !r.hasClients && a.held)
 		if isDue && a.broken != "" { // it has been so since before the servers were ready
-			a.fail(p)
+			a.fail(p, session)
 			return false
 		}
 		if isDue && a.gaveWay != "" && ended(a.gaveWay) != ended(snapshot) {
@@ -131,13 +131,14 @@ func (r *Running) askAll(p *sim.Proc, session *installed.Session, server, snapsh
 			a.gaveWay = snapshot
 		}
 		if isDue && a.broken != "" {
-			a.fail(p)
+			a.fail(p, session)
 		}
 	}
 	return complete
 }
 
-func (a *audit) fail(p *sim.Proc) {
+func (a *audit) fail(p *sim.Proc, session *installed.Session) {
+	a.findSources(session)
 	format, args := a.reason()
 	p.Fail(a.Check, format, args...)
 }
@@ -163,7 +164,7 @@ func (a *audit) ask(p *sim.Proc, session *installed.Session) bool {
 		p.Chance(a.Check)
 	}
 	a.asked, a.versions, a.broken, a.event = true, versions, a.judge(rows), p.World().Events()
-	a.row = firstRow(rows)
+	a.noteRow(firstRow(rows))
 	a.held = a.held || a.broken == ""
 	return true
 }
@@ -203,7 +204,7 @@ func firstRow(t installed.Table) statement.Row {
 // reason says why the promise is broken. The row is an argument, because the story follows its values.
 func (a *audit) reason() (format string, args []any) {
 	if len(a.row.Values) == 0 {
-		return "%s", []any{a.broken}
+		return "%s%v", []any{a.broken, a.row} // an empty row prints nothing
 	}
 	return "%s: %v", []any{a.broken, a.row}
 }
@@ -227,6 +228,7 @@ func (r *Running) conclude(p *sim.Proc, patience time.Duration) {
 func (a *audit) askFinally(p *sim.Proc, in *installed.Instance) {
 	if session, err := openReader(p, in); err == nil {
 		a.final = a.ask(p, session) || a.final
+		a.findSources(session)
 		session.Close()
 	}
 }

@@ -98,7 +98,7 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 		boot[s.upgraded](p)
 	})
 	// A crash leaves what it leaves on ext4, which most servers have.
-	n.SetDisk(sim.DiskConfig{Capacity: cmp.Or(k.Disk, defaultDisk), Ext4: true})
+	n.SetDisk(sim.DiskConfig{Capacity: cmp.Or(k.Disk, defaultDisk), Ext4: true, Root: "/"})
 	if k.Name != "" {
 		n.SetLabel("app", k.Name)
 	}

@@ -75,6 +75,9 @@ func (d *Deployment) maskEvent(e *sim.Event) {
 	case string, []sim.Field:
 		e.Body = secret.In(body, d.Secrets.Mask, "Name")
 	}
+	if e.ChangedFiles() != nil {
+		e.Body = secret.In(e.Body, d.Secrets.Mask)
+	}
 }
 
 // maskExport hides the secrets in the spans of a program.

@@ -31,7 +31,14 @@ func (e *SQLError) Error() string { return e.Message }
 // Table is the result of a statement. Values are text, and NULL is "NULL".
 type Table struct {
 	Columns []string
+	Origins []Origin // of each column
 	Rows    [][]string
+}
+
+// Origin is the column of a table or a view from which a column of a result comes. It is zero for a computed one.
+type Origin struct {
+	Table  uint32 // its OID
+	Column int    // from 1
 }
 
 // Open begins a session as the user of the [Spec]. The process must run on the server's node. Errors are [ErrDown] and [SQLError].
@@ -110,7 +117,7 @@ func (s *Session) results(copyData string) (tables []Table, failure error) {
 		case kind == 'G':
 			s.bridge.request(s.link, append(message('d', copyData), message('c', "")...))
 		case kind == 'T':
-			tables = append(tables, Table{Columns: columnNames(m)})
+			tables = append(tables, emptyTable(m))
 		case kind == 'D' && len(tables) > 0:
 			last := &tables[len(tables)-1]
 			last.Rows = append(last.Rows, texts(m.Values()))
@@ -118,13 +125,15 @@ func (s *Session) results(copyData string) (tables []Table, failure error) {
 	}
 }
 
-func columnNames(m statement.Message) (names []string) {
-	const afterName = 18
+// emptyTable reads the description of a result.
+func emptyTable(m statement.Message) (t Table) {
+	const afterOrigin = 12
 	for range m.Int(2) {
-		names = append(names, m.Text())
-		m.Bytes(afterName)
+		t.Columns = append(t.Columns, m.Text())
+		t.Origins = append(t.Origins, Origin{Table: uint32(m.Int(4)), Column: m.Int(2)})
+		m.Bytes(afterOrigin)
 	}
-	return names
+	return t
 }
 
 func texts(values [][]byte) []string {

@@ -20,6 +20,8 @@ func main() {
 		look(args)
 	case "lead":
 		lead()
+	case "index":
+		index()
 	case "serve":
 		serve()
 	case "client":
