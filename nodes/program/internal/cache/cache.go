@@ -40,8 +40,11 @@ var (
 	Toolchains = Area{"toolchains", 512 << 20, 30 * day} // one takes about 100 MB
 	Cover      = Area{"cover", 64 << 20, 30 * day}
 
-	// The last two have the results of unfinished sweeps, which the command line writes. They leave only by age.
-	areas = []Area{Programs, Servers, Sources, StandIns, Toolchains, Cover, {"sweeps", anySize, 90 * day}, {"nats", anySize, 90 * day}}
+	// The command line writes the last three: the results of unfinished sweeps, and marks of its outputs. They leave only by age.
+	areas = []Area{
+		Programs, Servers, Sources, StandIns, Toolchains, Cover,
+		{"sweeps", anySize, 90 * day}, {"nats", anySize, 90 * day}, {"outputs", anySize, 90 * day},
+	}
 )
 
 // path returns the place of an entry. The area exists afterwards.
