@@ -107,7 +107,7 @@ func (h *HTTP) exchange(p *sim.Proc, request *http.Request, timeout time.Duratio
 	}
 	if _, err = io.WriteString(c, out.String()); err == nil {
 		var response *http.Response
-		if response, err = http.ReadResponse(c.in, request); err == nil {
+		if response, err = finalResponse(c.in, request); err == nil {
 			var all []byte
 			all, err = io.ReadAll(response.Body)
 			status, answer = response.StatusCode, string(all)
@@ -122,4 +122,14 @@ func (h *HTTP) exchange(p *sim.Proc, request *http.Request, timeout time.Duratio
 	}
 	c.Close()
 	return status, answer, err
+}
+
+// finalResponse skips answers that only announce another one, such as 103 Early Hints.
+func finalResponse(in *bufio.Reader, request *http.Request) (*http.Response, error) {
+	for {
+		response, err := http.ReadResponse(in, request)
+		if err != nil || response.StatusCode/100 != 1 || response.StatusCode == http.StatusSwitchingProtocols {
+			return response, err
+		}
+	}
 }

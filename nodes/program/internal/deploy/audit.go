@@ -33,6 +33,9 @@ type audit struct {
 	held     bool          // some answer was as it should be
 	gaveWay  string        // the snapshot for which it could not be asked because of a lock, or ""
 	unseen   string        // why it has missed a commit since the servers were ready, or ""
+
+	hasRows      map[string]bool // for each table that it has read, whether that has ever had a row
+	isRestarting func() bool     // what a program writes at each start is no chance
 }
 
 // audit begins to ask a promise after each transaction, through a session on the node of its server.
@@ -48,7 +51,7 @@ func (r *Running) audit(run *scenarios.Run, p *Promise) {
 		})
 	}
 	r.hasClients = run.Scenario.Workload.Clients > 0
-	r.audits = append(r.audits, &audit{Promise: p})
+	r.audits = append(r.audits, &audit{Promise: p, isRestarting: r.isRestarting, hasRows: map[string]bool{}})
 }
 
 // openReader returns a session that cannot write, and gives way at once. Waiting for a lock, it could deadlock a migration.
@@ -144,7 +147,7 @@ func (a *audit) fail(p *sim.Proc, session *installed.Session) {
 }
 
 // tablesRead lists the tables that the current transaction has read, also through views and functions.
-const tablesRead = `SELECT DISTINCT c.oid::regclass::text FROM pg_locks l JOIN pg_class c ON c.oid = l.relation
+const tablesRead = `SELECT DISTINCT c.oid::regclass::text, c.relispartition FROM pg_locks l JOIN pg_class c ON c.oid = l.relation
 	WHERE l.pid = pg_backend_pid() AND c.relkind IN ('r', 'm') AND c.relnamespace <> 'pg_catalog'::regnamespace ORDER BY 1`
 
 // ask runs the query, and counts a chance if its tables have changed. It reports false if it should be asked again.
@@ -160,7 +163,7 @@ func (a *audit) ask(p *sim.Proc, session *installed.Session) bool {
 	if err != nil {
 		return true
 	}
-	if a.asked && versions != a.versions {
+	if a.asked && versions != a.versions && !a.isRestarting() {
 		p.Chance(a.Check)
 	}
 	a.asked, a.versions, a.broken, a.event = true, versions, a.judge(rows), p.World().Events()
@@ -183,6 +186,11 @@ func (a *audit) query(session *installed.Session) (rows installed.Table, version
 		fmt.Fprintf(&sql, "SELECT count(*), sum(xmin::text::bigint) FROM ONLY %s;", name[0])
 	}
 	sums, err := session.Query(sql.String())
+	for i, sum := range sums {
+		if name, isPartition := tables[1].Rows[i][0], tables[1].Rows[i][1] == "t"; !isPartition && len(sum.Rows) > 0 {
+			a.hasRows[name] = a.hasRows[name] || sum.Rows[0][0] != "0"
+		}
+	}
 	return tables[0], fmt.Sprint(sums), err
 }
 

@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/orrery-sim/orrery/faults"
@@ -19,6 +20,11 @@ func (r *Running) Evidence(run *scenarios.Run, serving []string) (e scenarios.Ev
 	for _, a := range r.audits {
 		if a.unseen != "" {
 			e.BlindSpots = append(e.BlindSpots, a.Check+" did not see every commit: "+a.unseen)
+		}
+		for _, table := range slices.Sorted(maps.Keys(a.hasRows)) {
+			if !a.hasRows[table] && run.Chances(a.Check) > 0 && isComplete(run) {
+				e.BlindSpots = append(e.BlindSpots, a.Check+" never saw a row in its table "+table)
+			}
 		}
 	}
 	return e

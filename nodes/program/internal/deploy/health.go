@@ -16,10 +16,23 @@ import (
 type start struct {
 	began time.Duration
 
-	exited bool // by itself, and not by a fault
-	ended  time.Duration
-	status uint32
-	lines  string // the last ones, as the end of a sentence
+	exited   bool // by itself, and not by a fault
+	ended    time.Duration
+	status   uint32
+	lines    string // the last ones, as the end of a sentence
+	listened bool
+}
+
+// hasFailed reports whether a start has ended badly. A server that clients need also fails if it ends before it listens.
+func (x start) hasFailed(serves bool) bool {
+	return x.exited && (x.status != 0 || serves && !x.listened)
+}
+
+// isRestarting reports whether a server is on its way to listen again.
+func (s *server) isRestarting() bool { return s.listenedBefore && !s.process.HasListened() }
+
+func (r *Running) isRestarting() bool {
+	return slices.ContainsFunc(r.names(), func(name string) bool { return r.servers[name].isRestarting() })
 }
 
 // exits returns the starts that have exited by themselves.
@@ -34,8 +47,7 @@ func (s *server) describeExits() string {
 	return fmt.Sprintf("has exited %s, last with status %d%s", words.Times(len(exits)), last.status, last.lines)
 }
 
-// failsAtEachStart reports whether a server is in a crash loop that has outlasted the faults. One that serves clients
-// fails by any exit.
+// failsAtEachStart reports whether a server is in a crash loop that has outlasted the faults.
 func (s *server) failsAtEachStart(run *scenarios.Run, serves bool) bool {
 	const fewest = 2
 	healed, settle := run.Scenario.Run, run.Scenario.Settle
@@ -47,7 +59,7 @@ func (s *server) failsAtEachStart(run *scenarios.Run, serves bool) bool {
 	failures := 0
 	var longest time.Duration
 	for _, x := range slices.Backward(starts) {
-		if !x.exited || x.status == 0 && !serves || x.began < healed {
+		if !x.hasFailed(serves) {
 			break
 		}
 		failures++
@@ -58,7 +70,8 @@ func (s *server) failsAtEachStart(run *scenarios.Run, serves bool) bool {
 	}
 	// Until the middle of the settle time, it may only have waited for a server that recovers.
 	// A program that has outlived all failed ones by far has got past their cause.
-	return starts[len(starts)-1].ended >= healed+settle/2 && age <= 2*longest
+	last := starts[len(starts)-1]
+	return last.began >= healed && last.ended >= healed+settle/2 && age <= 2*longest
 }
 
 // JudgeServers returns the verdict on crash loops at the end of a run. Clients need the servers in serving.
@@ -86,6 +99,10 @@ func (r *Running) addHealth(e *scenarios.Evidence, run *scenarios.Run, serving [
 	}
 	e.Unknown = r.JudgeServers(run, serving).Reason // the scenario may leave out the check
 	for _, name := range r.names() {
+		isLate := func(x start) bool { return x.status != 0 && x.ended >= run.Scenario.Run+run.Scenario.Settle/2 }
+		if e.Unknown == "" && slices.ContainsFunc(r.servers[name].exits(), isLate) {
+			e.BlindSpots = append(e.BlindSpots, name+" exited with an error long after the faults, and its restart hides that")
+		}
 		why, isToBlame := r.whyDown(run, name, slices.Contains(serving, name))
 		switch {
 		case why != "" && !isToBlame:
@@ -112,6 +129,7 @@ func (r *Running) whyDown(run *scenarios.Run, name string, serves bool) (why str
 	last := s.starts[len(s.starts)-1]
 	switch age := run.World.Now() - last.began; {
 	case last.exited && last.status == 0 && !serves: // a job
+	case last.exited && last.status == 0 && last.listened && r.kindOf(name).RestartOnSuccess: // it renews itself
 	case last.exited && last.status == 0 && !r.kindOf(name).RestartOnSuccess:
 		return name + " is down at the end, and nothing starts it again. It " + s.describeExits(), true
 	case last.exited && last.began >= healed && len(s.starts) > 1 && s.starts[len(s.starts)-2].began < healed:

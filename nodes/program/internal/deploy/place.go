@@ -37,6 +37,8 @@ type server struct {
 	upgraded bool
 	awaits   string          // the service that its first start has last waited for
 	roles    map[string]bool // of that process
+
+	listenedBefore bool // in an earlier start
 }
 
 // Holder is the state of a cluster with a deployment, see [scenarios.Cluster.SetState]. A struct that embeds *Running is one.
@@ -78,12 +80,14 @@ func (r *Running) place(name string, adjust func(server string, o *wasm.Options)
 	r.servers[name] = s
 	o := r.Options(k, name, r.names())
 	o.Started = func(p wasm.Process) {
+		s.listenedBefore = s.listenedBefore || len(s.starts) > 0 && s.process.HasListened()
 		s.process, s.roles = p, map[string]bool{}
 		s.starts = append(s.starts, start{began: r.cluster.World().Now()})
 	}
 	o.Exited = func(status uint32) {
 		last := &s.starts[len(s.starts)-1]
 		last.exited, last.ended, last.status, last.lines = true, r.cluster.World().Now(), status, s.process.LastLines()
+		last.listened = s.process.HasListened()
 	}
 	if len(r.Roles) > 0 {
 		o.Printed = r.noticeRoles

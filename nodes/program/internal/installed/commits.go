@@ -25,6 +25,9 @@ var procedure = regexp.MustCompile(`(?i)(?:^|[;/]|^--.*\s)\s*(?:call|do)\b`)
 // noteAnswer notes that a client has got an answer.
 func (b *bridge) noteAnswer(l *link, data []byte, done []statement.Statement) {
 	l.silent = 0
+	if l.decoder.Running() != "" { // such as after a notice: the next turn can already show a commit
+		l.silent = 1
+	}
 	if !bytes.HasSuffix(data, []byte(inTransaction)) || bytes.Contains(data, []byte(committed)) || bytes.Contains(data, []byte(idle)) {
 		b.changes++
 	}

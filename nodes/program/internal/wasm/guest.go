@@ -61,6 +61,7 @@ type guest struct {
 	crashes        bool
 	ended          bool
 	succeeded      bool              // with exit status 0
+	hasListened    bool              // on a port for other nodes
 	node           *maelstrom.Node   // gets the lines of the standard output, or nil
 	receive        func(line string) // the same, for a client program
 }

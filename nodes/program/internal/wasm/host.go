@@ -169,6 +169,9 @@ func (p Process) Listens() bool {
 	return slices.ContainsFunc(p.g.sockets, func(s *socket) bool { return s.listens && s.family != familyUnix })
 }
 
+// HasListened reports whether the program has opened a port for other nodes, even if it has closed it since.
+func (p Process) HasListened() bool { return p.g.hasListened }
+
 // Succeeded reports whether the program has ended with exit status 0.
 func (p Process) Succeeded() bool { return p.g.succeeded }
 

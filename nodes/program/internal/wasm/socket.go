@@ -248,6 +248,7 @@ func (s *socket) listen(g *guest) errno {
 		}
 		s.port = g.p.Listen(strconv.Itoa(int(s.local.port)))
 		s.port.Watch(g.p, &g.changed)
+		g.hasListened = true
 	}
 	s.listens = true
 	return 0

@@ -12,7 +12,6 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"math/rand"
 	"net"
 	"net/http"
 	"os"
@@ -46,6 +45,9 @@ func main() {
 		http.HandleFunc(steps[0], func(w http.ResponseWriter, r *http.Request) {
 			body, _ := io.ReadAll(r.Body)
 			status, text := perform(steps[1:], path.Base(r.URL.Path), string(body))
+			if r.URL.Query().Has("hints") {
+				w.WriteHeader(http.StatusEarlyHints)
+			}
 			w.WriteHeader(status)
 			fmt.Fprint(w, text)
 		})
@@ -69,7 +71,7 @@ func perform(steps []string, key, body string) (status int, text string) {
 		switch verb {
 		case "if": // the next step runs only if all words hold
 			host, _ := os.Hostname()
-			facts := map[string]bool{host: true, "restarted": restarted, "new": !known, "seldom": rand.Intn(20) == 0}
+			facts := map[string]bool{host: true, "restarted": restarted, "new": !known}
 			for word := range strings.FieldsSeq(rest) {
 				if !facts[word] {
 					i++
