@@ -144,7 +144,14 @@ func (d *deployment) operationClaims(r *scenarios.Run, all *state) (list []scena
 
 // replicas returns the servers that share a request with others.
 func (d *deployment) replicas(all *state) (names []string) {
-	for _, r := range d.requests() {
+	requests := d.requests()
+	switch {
+	case d.driver != nil: // only its last reads go to a known server
+		return slices.DeleteFunc(all.FrontServers(), func(name string) bool { return all.tallies[name] == nil })
+	case d.http["read"] != nil && all.hasLastReads():
+		requests = []*request{d.http["read"]}
+	}
+	for _, r := range requests {
 		if servers := r.servers(all.Running); len(servers) > 1 {
 			names = append(names, servers...)
 		}

@@ -114,8 +114,12 @@ func TestEveryServerIsJudged(t *testing.T) {
 		replicas = "replicas: 2\nrestart: always\nfaults: [at 300ms: restart n2]\n"
 		get      = replicas + "http: {get: GET :80/, post: POST :80/}\n"
 		users    = replicas + "users: {look: [GET :80/, {tries: 5}]}\n"
+
+		store    = "PUT / => put\nGET / => if new => say 404 => say 200 $value"
+		register = "replicas: 2\nhttp: {read: 'GET :80/{key}', write: 'PUT :80/{key} {value}'}\nworkload: {clients: 1, keys: 2}"
 	)
-	checkCases(t, alone, 2, []puppetCase{
+	checkCases(t, alone, 3, []puppetCase{
+		{"a replica stores nothing", store, register, `violated linearizable`},
 		{"crash loop", "START => if n2 restarted => exit 1 the store is damaged\n/", get,
 			`violated program: n2 still fails at each start after the faults. It has exited \d+ times, last with status 1: the store is damaged`},
 		{"sound", "/", users, `ok$`},
@@ -129,6 +133,8 @@ func TestEveryServerIsJudged(t *testing.T) {
 		{"hangs at its start", "START => if n2 restarted => sleep 1h\n/", get + "settle: 3s", `unknown n2 does not listen again`},
 		{"always an error", "/ => if n2 => say 500", users + "settle: 2s", `unknown not tested: answers of n2 after the faults`},
 		{"errors after a restart", "/ => if n2 restarted => say 500", users + "settle: 2s", `unknown n2 stopped working`},
+		{"errors for a client that has left", "/ => if n2 restarted => say 500", get, `ok\nuntested: answers of n2 after the faults: it was asked`},
+		{"clients come back", "/", get, `ok$`},
 		{"standby", "/ => if n2 => say 503", users + "settle: 2s", `ok\nuntested: answers of n2 after the faults`},
 	})
 }

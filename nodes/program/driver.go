@@ -133,6 +133,11 @@ type driven struct {
 // Do implements [workload.Session].
 func (s *driven) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	a := s.pipe.ask(p, op, timeout)
+	if s.pinned != "" && a.outcome == checker.OutcomeOK {
+		s.all.tallies.of(s.pinned).add(p, passed, "")
+	} else if s.pinned != "" {
+		s.all.tallies.of(s.pinned).add(p, failed, fmt.Sprint(a.err))
+	}
 	if s.server = cmp.Or(a.server, s.pinned); a.outcome == checker.OutcomeOK {
 		return a.value, a.outcome
 	}

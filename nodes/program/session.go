@@ -20,6 +20,8 @@ type session struct {
 	all    *state
 	at     int
 	asked  string
+	pinned string // the only server that it asks, or ""
+	toured int    // the number of turns that it has made after the faults
 }
 
 func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session {
@@ -31,14 +33,49 @@ func (d *deployment) connect(c *scenarios.Cluster, p *sim.Proc) workload.Session
 // Server returns the server that got the last request.
 func (s *session) Server() string { return s.asked }
 
+// Servers implements [workload.Spread].
+func (s *session) Servers() []string {
+	if read := s.http["read"]; read != nil && len(read.servers(s.all.Running)) > 1 {
+		return read.servers(s.all.Running)
+	}
+	return nil
+}
+
+// Through implements [workload.Spread].
+func (s *session) Through(_ *sim.Proc, server string, _ time.Duration, use func(workload.Session)) {
+	s.pinned = server
+	use(s)
+	s.pinned = ""
+}
+
+// choose returns the server for the next operation. Without last reads, each client goes once through all servers after the
+// faults. Otherwise all could stay with those that work.
+func (s *session) choose(p *sim.Proc, servers []string) string {
+	if s.pinned != "" {
+		return s.pinned
+	}
+	if !s.all.hasLastReads() && p.World().Now() >= recoveredBy(s.all.scenario) && s.toured < len(servers) {
+		s.toured++
+		s.at = s.toured
+	}
+	return servers[s.at%len(servers)]
+}
+
+func (all *state) hasLastReads() bool {
+	kind := workload.Find(all.scenario.Workload.Kind)
+	return kind != nil && kind.Last != ""
+}
+
 // Do implements workload.Session.
 func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	r := reading{s.http[op.Name], s.all.scenario.Workload.Kind, op.Name, map[string]string{"key": op.Key, "value": op.Input.String()}}
-	servers := r.servers(s.all.Running)
-	s.asked = servers[s.at%len(servers)]
+	s.asked = s.choose(p, r.servers(s.all.Running))
 	status, body, err := r.send(p, &s.client, s.asked, r.values, timeout)
 	ofRequest, ofServer := s.all.tallies.of(r.request), s.all.tallies.of(s.asked)
 	reads := op.Name == "read" || op.Name == "get"
+	if !reads && s.all.hasLastReads() { // only a read shows what a server has kept
+		ofServer = &tally{}
+	}
 	lacks := status == http.StatusNotFound || body != "" && r.meansNone(body)
 	switch {
 	case err == nil && status/100 == 2:

@@ -38,7 +38,7 @@ var Glossary = []Word{
 		"A check that had no chance is not tested.", "concepts/evidence.md"},
 	{"check", "A test of one claim about a run, such as linearizable. Its result is a verdict.", "reference/checks.md"},
 	{"claim", "A statement that must be true of a run, such as \"no acknowledged write is lost\". " +
-		"The report prints it beside the check that tests it.", "concepts/evidence.md"},
+		"Each step, stub, query and assertion of a file is one, and a proof needs all tested.", "concepts/evidence.md"},
 	{"crashed", "The outcome of a run in which simulated code or Orrery panicked. " +
 		"The fault crash does not cause this outcome.", "reference/exit-codes.md"},
 	{"dense", "A dense storm injects several faults a second, aims them at moments, and draws another world for each seed. " +
