@@ -32,7 +32,8 @@ func TestClaimThatWasTriedInVainIsNotOK(t *testing.T) {
 	if err := r.WriteText(&text); err != nil {
 		t.Fatal(err)
 	}
-	if !r.NotTested || r.Reason != "not tested: rare: it failed" || r.Strict() == nil || !strings.Contains(text.String(), "\n  rare: it failed\n") {
+	isListed := strings.Contains(text.String(), "\n  rare: it failed\n")
+	if !r.NotTested || r.Reason != "not tested: rare: it failed" || r.Strict() == nil || !isListed {
 		t.Errorf("the report is\n%s", &text)
 	}
 }

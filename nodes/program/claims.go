@@ -45,7 +45,7 @@ type result int
 
 const (
 	passed   result = iota // it has tested the claim
-	declined               // the server has answered something else on purpose
+	declined               // the server has deliberately answered something else
 	failed                 // there was an error, or no answer
 )
 

@@ -133,7 +133,8 @@ func TestEveryServerIsJudged(t *testing.T) {
 		{"hangs at its start", "START => if n2 restarted => sleep 1h\n/", get + "settle: 3s", `unknown n2 does not listen again`},
 		{"always an error", "/ => if n2 => say 500", users + "settle: 2s", `unknown not tested: answers of n2 after the faults`},
 		{"errors after a restart", "/ => if n2 restarted => say 500", users + "settle: 2s", `unknown n2 stopped working`},
-		{"errors for a client that has left", "/ => if n2 restarted => say 500", get, `ok\nuntested: answers of n2 after the faults: it was asked`},
+		{"errors for a client that has left", "/ => if n2 restarted => say 500", get,
+			`ok\nuntested: answers of n2 after the faults: it was asked`},
 		{"clients come back", "/", get, `ok$`},
 		{"standby", "/ => if n2 => say 503", users + "settle: 2s", `ok\nuntested: answers of n2 after the faults`},
 	})

@@ -2,7 +2,6 @@ package program
 
 import (
 	"errors"
-	"net/http"
 	"slices"
 	"time"
 
@@ -11,6 +10,11 @@ import (
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/scenarios/workload"
 	"github.com/orrery-sim/orrery/sim"
+)
+
+const (
+	notFound    = 404
+	unavailable = 503
 )
 
 // session is a client of the field http. It sends each operation to one server, and turns to the next one after a failure.
@@ -76,7 +80,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	if !reads && s.all.hasLastReads() { // only a read shows what a server has kept
 		ofServer = &tally{}
 	}
-	lacks := status == http.StatusNotFound || body != "" && r.meansNone(body)
+	lacks := status == notFound || body != "" && r.meansNone(body)
 	switch {
 	case err == nil && status/100 == 2:
 		value, unreadable := r.read(body)

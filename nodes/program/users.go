@@ -3,7 +3,6 @@ package program
 import (
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -236,12 +235,12 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 	return status, body, err
 }
 
-// serverResult says what a status shows of the server that has answered. A standby answers 503 on purpose.
+// serverResult says what a status shows of the server that has answered. A standby deliberately answers 503.
 func (s *step) serverResult(status int) result {
 	switch {
 	case status/100 == 2 || slices.Contains(s.expect, status) && status < 500:
 		return passed
-	case status < 500 || status == http.StatusServiceUnavailable || slices.Contains(s.expect, status):
+	case status < 500 || status == unavailable || slices.Contains(s.expect, status):
 		return declined
 	}
 	return failed
