@@ -10,6 +10,7 @@ import (
 	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/internal/base/assertion"
 	"github.com/orrery-sim/orrery/internal/base/words"
+	"github.com/orrery-sim/orrery/sim"
 )
 
 // Claim is one thing that a scenario says about its system, such as a step of a user, a query or an assertion.
@@ -134,11 +135,11 @@ func nameClaims(list []Claim) string {
 	return text
 }
 
-// writeClaims writes the untested claims of a run that was not stopped by a failure. Checks have lines of their own.
+// writeClaims writes the untested claims of a run, unless something else has gone wrong. Checks have lines of their own.
 func (r *Report) writeClaims(b *strings.Builder) {
 	const most = 10
 	list := slices.DeleteFunc(untested(r.Claims), func(c Claim) bool { return c.Name == c.Check })
-	if len(list) == 0 || isFailure(r.status) {
+	if len(list) == 0 || r.status != sim.OK && !r.NotTested {
 		return
 	}
 	b.WriteString("\nclaims that this run did not test\n")

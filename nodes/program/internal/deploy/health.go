@@ -98,9 +98,12 @@ func (r *Running) addHealth(e *scenarios.Evidence, run *scenarios.Run, serving [
 		return
 	}
 	e.Unknown = r.JudgeServers(run, serving).Reason // the scenario may leave out the check
+	if e.Unknown != "" {
+		return
+	}
 	for _, name := range r.names() {
 		isLate := func(x start) bool { return x.status != 0 && x.ended >= run.Scenario.Run+run.Scenario.Settle/2 }
-		if e.Unknown == "" && slices.ContainsFunc(r.servers[name].exits(), isLate) {
+		if slices.ContainsFunc(r.servers[name].exits(), isLate) {
 			e.BlindSpots = append(e.BlindSpots, name+" exited with an error long after the faults, and its restart hides that")
 		}
 		why, isToBlame := r.whyDown(run, name, slices.Contains(serving, name))
