@@ -95,7 +95,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "clog", Syntax: "clog <nodes>", Example: "at 5s for 2s: clog leader",
-		Doc:  "Stalls the node's network interface: nothing arrives or leaves, and nothing is lost. FoundationDB calls this clogging.",
+		Doc:  "Freezes the node's network interface: nothing arrives or leaves, and nothing is lost. FoundationDB calls this clogging.",
 		Undo: "all messages that were held back arrive, in order", resolve: allLinks, apply: hold, affects: messages,
 	},
 	{
@@ -179,7 +179,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "disable", Syntax: "disable <nodes>", Example: "at 5s for 3s: disable n1",
-		Doc:  "Kills the node's program, and keeps Kubernetes from restarting it, as Chaos Mesh's pod-failure does. Elsewhere it runs as kill.",
+		Doc:  "Kills the node's program, and keeps Kubernetes from restarting it, as Chaos Mesh's pod-failure does. Without Kubernetes, it is the same as kill.",
 		Undo: "the program may start again", apply: disable, affects: missed,
 	},
 	{
@@ -189,7 +189,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "out-of-memory", Syntax: "out-of-memory <count> <nodes>", Example: "at 5s for 5s: out-of-memory 1 n1",
-		Doc:  "Leaves the node memory for this many requests at a time. If one more arrives, the kernel kills the program, like Linux's OOM killer. A limited queue prevents it.",
+		Doc:  "Limits the node's memory to this many requests at a time. If one more arrives, the kernel kills the program, like Linux's OOM killer. A limited queue prevents it.",
 		Undo: "there is enough memory, and a program that was killed starts again", apply: limitMemory, affects: oomKills,
 	},
 	{
@@ -219,7 +219,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "cores", Syntax: "cores <count> <nodes>", Example: "at 5s for 5s: cores 1 leader",
-		Doc:  "Leaves the node this many cores. If several such faults overlap, the lowest number applies.",
+		Doc:  "Limits the node to this many cores. If several such faults overlap, the lowest number applies.",
 		Undo: "the node has all its cores again", resolve: checkCores, apply: cores, affects: work,
 	},
 	{
@@ -246,7 +246,7 @@ var Catalog = withForms([]Entry{
 	// Chance.
 	{
 		Name: "reseed", Syntax: "reseed <number>", Example: "at 5s: reseed 7", Instant: true,
-		Doc:   "Changes what happens by chance from now on, such as latencies, timeouts and the clients' requests. Each number gives another future of the same past. \"orrery odds\" counts how many futures fail.",
+		Doc:   "Changes all random choices from now on, such as latencies, timeouts and the clients' requests. Each number gives another future of the same past. \"orrery odds\" counts how many futures fail.",
 		apply: func(a *actionRun) (func(), error) { a.plan.world.Reseed(uint64(a.amount(0).N)); return nil, nil },
 	},
 

@@ -32,7 +32,7 @@
 //
 // # Moments
 //
-// Behind "after" and "until", a moment can stand in place of a role:
+// After the words "after" and "until", a moment can replace a role:
 //
 //	after n1 sends MsgVoteResp: crash n1            also: receives
 //	after leader writes wal for 1s: crash there     before the sync; also: reads, syncs, renames, removes
@@ -41,14 +41,14 @@
 //	after n1 logs compacting: kill n1               a line that contains this word
 //	after n1 reaches flushed: pause n1              the code calls p.Moment("flushed")
 //
-// The name is optional, and can be a pattern. "there" is the node of the moment. After a message, the fault
+// The name is optional, and can be a pattern. "there" is the node that had the moment. After a message, the fault
 // begins when the node's code next blocks or returns. At a disk operation, a line or a named moment, it
 // begins before the next statement. [Plan.Missed] reports moments that never came.
 //
 // # What happens
 //
-// Behind the colon stands an action, such as "crash n1". The [Catalog] lists all actions with
-// their syntax and an example. Actions can be combined. The first of these forms bind tightest:
+// After the colon comes an action, such as "crash n1". The [Catalog] lists all actions with
+// their syntax and an example. Actions can be combined. Forms higher in this list bind tighter:
 //
 //	crash n1 for 3s                         ends after this duration
 //	crash n1 until no leader                ends once a condition holds

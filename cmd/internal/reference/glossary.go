@@ -36,9 +36,12 @@ var Glossary = []Word{
 		"Stories use it to explain a failure, and sweeps list it.", "concepts/the-search.md"},
 	{"chance", "A situation in which wrong code would fail a check, such as a read after a write. " +
 		"A check that had no chance is not tested.", "concepts/evidence.md"},
-	{"check", "A test of one claim about a run, such as linearizable. Its result is a verdict.", "reference/checks.md"},
+	{"check", "A test of a run, such as linearizable. It judges one or more claims, and gives a verdict.", "reference/checks.md"},
 	{"claim", "A statement that must be true of a run, such as \"no acknowledged write is lost\". " +
-		"Each step, stub, query and assertion of a file is one, and a proof needs all tested.", "concepts/evidence.md"},
+		"Each check has a claim, and so has each step, stub, query and assertion of your file. A proof needs all claims tested.",
+		"concepts/evidence.md"},
+	{"control", "A run whose right result is known in advance. A proof ends with controls: " +
+		"it injects known faults, to show which of them your checks would miss.", "guides/prove.md"},
 	{"crashed", "The outcome of a run in which simulated code or Orrery panicked. " +
 		"The fault crash does not cause this outcome.", "reference/exit-codes.md"},
 	{"dense", "A dense storm injects several faults a second, aims them at moments, and draws another world for each seed. " +
@@ -50,12 +53,14 @@ var Glossary = []Word{
 		"A run can have harm and still be ok.", "concepts/numbers.md"},
 	{"hash", "A fingerprint of all events of a run. Runs with the same hash had the same events.", "start/first-run.md"},
 	{"history", "The list of all operations of a run, with their times and answers.", "guides/check-your-system.md"},
+	{"invariant", "A rule about the data of your services, written as a query in SQL. It is a claim.", "guides/sql-invariants.md"},
 	{"knob", "A named setting of a system, such as a timeout. Change it with --knob NAME=VALUE. " +
 		"Each environment variable in the scenario of a program is a knob too.", "reference/systems.md"},
 	{"model", "A simplified description of something real. A model of your services runs in place of their code. " +
 		"A model of a data type, such as register, says which answers are correct.", "start/your-architecture.md"},
 	{"moment", "A step in a node's work at which a fault can begin, such as sending a vote or writing a file. " +
 		"The fault names it, as in \"after n1 writes wal: crash n1\".", "concepts/the-search.md"},
+	{"move", "A fault that delivers, holds or drops one message. You make moves by hand in the player.", "guides/player.md"},
 	{"mutant", "A bug that is injected into a system, to show that a check catches it. " +
 		"Switch it on with --mutant NAME.", "start/first-run.md"},
 	{"node", "A simulated machine, with its own clock and disk. Servers and clients run on nodes.", "concepts/compared-with-linux.md"},
@@ -66,6 +71,8 @@ var Glossary = []Word{
 	{"operation", "One action of a client, such as a read, from its call to its answer. " +
 		"It succeeds, fails, or has an unknown outcome.", "concepts/numbers.md"},
 	{"outage", "More than 250 ms in which no operation succeeds, and at least one fails or times out.", "concepts/numbers.md"},
+	{"partly tested", "The outcome of a seed that tested some claims, while its clients tried in vain to test another.",
+		"concepts/evidence.md"},
 	{"phase", "A part of a run in which the same faults are active.", "concepts/numbers.md"},
 	{"promise", "A guarantee that a system gives, and that a check tests. A promise can depend on settings, such as \"r + w > nodes\". " +
 		"Dense storms and the shrinker use only settings with which it holds.", "guides/own-checks.md"},
