@@ -5,6 +5,7 @@ package exchange
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -71,6 +72,26 @@ type Wrong struct {
 
 // ErrWrong is the error of an operation that has got a [Wrong] answer.
 var ErrWrong = errors.New("a wrong answer")
+
+// Masked returns a copy with a mask applied to all texts that can come from a service.
+func (w Wrong) Masked(mask func(string) string) Wrong {
+	w.Exchange = w.masked(mask)
+	w.Expected, w.Path, w.Wanted, w.Got = mask(w.Expected), mask(w.Path), mask(w.Wanted), mask(w.Got)
+	w.Earlier = slices.Clone(w.Earlier)
+	for i, x := range w.Earlier {
+		w.Earlier[i] = x.masked(mask)
+	}
+	return w
+}
+
+// masked also covers the request, which can have values that were saved from earlier answers.
+func (x Exchange) masked(mask func(string) string) Exchange {
+	x.Request, x.Body, x.Answer = mask(x.Request), mask(x.Body), mask(x.Answer)
+	if x.Err != nil {
+		x.Err = errors.New(mask(x.Err.Error()))
+	}
+	return x
+}
 
 // Value returns the value that came, uncut.
 func (w Wrong) Value() string { return escape.Line(w.Got) }

@@ -23,3 +23,12 @@ func TestWrongValueIsUncutText(t *testing.T) {
 		t.Errorf("the earlier try is not in %s", text)
 	}
 }
+
+func TestMaskReachesAllTexts(t *testing.T) {
+	x := Exchange{Request: "GET /key", Body: "key", Answer: "key", Status: 200}
+	w := Wrong{Exchange: x, Expected: "key", Path: "key", Wanted: "key", Got: "key", Earlier: []Exchange{x, {Err: errors.New("key")}}}
+	masked := w.Masked(func(text string) string { return strings.ReplaceAll(text, "key", "***") })
+	if text := masked.String() + masked.Explain() + masked.Path + masked.Wanted; strings.Contains(text, "key") || w.Earlier[0] != x {
+		t.Errorf("the masked texts are %s, and the original has %+v", text, w.Earlier[0])
+	}
+}
