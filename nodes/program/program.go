@@ -1,10 +1,14 @@
 package program
 
 import (
+	"fmt"
+	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -26,6 +30,9 @@ func Build(dir, pkg string) (*Program, error) {
 	}
 	if !filepath.IsAbs(pkg) {
 		pkg = filepath.Join(dir, pkg)
+	}
+	if note := toolchain.FlagsNote(pkg); note != "" && textfile.Ext(pkg) != ".wasm" {
+		fmt.Fprintln(os.Stderr, pkg, note) // a test in Go has no report
 	}
 	return newProgram(code, locate.NoteSource(pkg))
 }

@@ -7,8 +7,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/internal/base/locate"
+	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/nodes/program/internal/gomodule"
 	"github.com/orrery-sim/orrery/nodes/program/internal/standin"
+	"github.com/orrery-sim/orrery/nodes/program/internal/toolchain"
 	"github.com/orrery-sim/orrery/nodes/program/internal/wasm"
 )
 
@@ -57,6 +59,12 @@ func (s *Source) notes() (notes []string) {
 		return nil
 	}
 	for _, note := range s.code.Notes {
+		notes = append(notes, "the program "+s.Path+" "+note)
+	}
+	if !s.isOwn() || textfile.Ext(s.Path) == ".wasm" {
+		return notes
+	}
+	if note := toolchain.FlagsNote(s.Path); note != "" {
 		notes = append(notes, "the program "+s.Path+" "+note)
 	}
 	return notes
