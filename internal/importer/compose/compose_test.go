@@ -94,6 +94,28 @@ func TestDockerfiles(t *testing.T) {
 	}
 }
 
+func TestIgnoredBuildOptionsAreNamed(t *testing.T) {
+	for build, want := range map[string]string{
+		`RUN GOFLAGS=-trimpath go build -ldflags "-s -w" .`: "[]",
+		`RUN go build -ldflags "-s -X main.mode=fast" .`:    "[the values of -ldflags -X]",
+		"RUN go build -modfile live.mod -overlay o.json .":  "[-modfile -overlay]",
+		"RUN GOFLAGS=-tags=live go build .":                 "[the GOFLAGS of its Dockerfile]",
+		"ENV GOFLAGS=-tags=live\nRUN go build .":            "[the GOFLAGS of its Dockerfile]",
+	} {
+		project(t, map[string]string{
+			"compose.yaml": "services:\n  s: {build: .}\n  idle: {build: ., scale: 0}", "main.go": mainFile,
+			"Dockerfile": "FROM golang\nCOPY . .\n" + build + "\nCMD [\"app\"]",
+		})
+		p, err := Load("compose.yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(p.Services[0].LeftOut); got != want || !slices.Contains(p.Notes, "idle does not run: it has no replicas") {
+			t.Errorf("%s leaves out %s, expected %s; notes: %q", build, got, want, p.Notes)
+		}
+	}
+}
+
 func TestServices(t *testing.T) {
 	t.Setenv("FROM_SHELL", "must not count")
 	project(t, map[string]string{

@@ -36,6 +36,7 @@ type stage struct {
 type program struct {
 	name, folder string
 	tags         []string
+	leftOut      []string // options of its build that change what it does, and that Orrery does not apply
 }
 
 // dockerfile follows the instructions of a Dockerfile.
@@ -228,14 +229,24 @@ func (d *dockerfile) run(s *stage, line string) {
 		}
 		if i := slices.Index(words, "go"); i >= 0 && i+1 < len(words) && (words[i+1] == "build" || words[i+1] == "install") {
 			if p, _, ok := folder.goCommand(words[i+2:], d.context); ok {
+				if changesCode.MatchString(s.env["GOFLAGS"]) || slices.ContainsFunc(words[:i], setsCodeFlags) {
+					p.leftOut = append(p.leftOut, "the GOFLAGS of its Dockerfile")
+				}
 				s.programs = append(s.programs, p)
 			}
 		}
 	}
 }
 
+// changesCode matches a value of GOFLAGS with which a program can behave differently.
+var changesCode = regexp.MustCompile(`-(tags|X|modfile|overlay)\b`)
+
+func setsCodeFlags(word string) bool {
+	return strings.HasPrefix(word, "GOFLAGS=") && changesCode.MatchString(word)
+}
+
 // flagsWithValues are those of go build.
-var flagsWithValues = strings.Fields("o tags ldflags gcflags asmflags installsuffix mod modfile p pgo buildmode")
+var flagsWithValues = strings.Fields("o tags ldflags gcflags asmflags installsuffix mod modfile overlay p pgo buildmode")
 
 // goCommand reads the words after go build or go run, and also returns those after the package.
 func (s *stage) goCommand(words []string, context string) (p program, rest []string, ok bool) {
@@ -249,6 +260,12 @@ func (s *stage) goCommand(words []string, context string) (p program, rest []str
 			p.name = path.Base(value)
 		case "tags":
 			p.tags = strings.Fields(strings.ReplaceAll(value, ",", " "))
+		case "ldflags":
+			if strings.Contains(value, "-X") {
+				p.leftOut = append(p.leftOut, "the values of -ldflags -X")
+			}
+		case "modfile", "overlay":
+			p.leftOut = append(p.leftOut, "-"+name)
 		}
 	}
 	pkg := "."

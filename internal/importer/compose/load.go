@@ -38,6 +38,7 @@ func Load(paths ...string) (*Project, error) {
 		at := r.placeOf("services", name)
 		s := &Service{Name: name, Place: fmt.Sprintf("%s:%d", at.Path, at.Line), Env: map[string]string{}, Files: map[string]string{}}
 		if s.Replicas = new(m.Services[name]).GetScale(); s.Replicas == 0 {
+			r.note("%s does not run: it has no replicas", name)
 			continue
 		}
 		if err := s.read(r, m.Project, files); err != nil {

@@ -43,6 +43,7 @@ func (s *Service) findProgram(words []string, built *stage, context string) {
 	if len(words) > 2 && words[0] == "go" && words[1] == "run" {
 		if p, rest, ok := built.goCommand(words[2:], context); ok {
 			s.Package, s.Tags, s.Args = p.folder, p.tags, rest
+			s.LeftOut = append(s.LeftOut, p.leftOut...)
 			return
 		}
 	}
@@ -65,6 +66,7 @@ func (s *Service) findProgram(words []string, built *stage, context string) {
 		s.Problem = fmt.Errorf("its build has several main packages, and none is called %s", name)
 	default:
 		s.Package, s.Tags = candidates[i].folder, candidates[i].tags
+		s.LeftOut = append(s.LeftOut, candidates[i].leftOut...)
 	}
 }
 
