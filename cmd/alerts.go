@@ -64,6 +64,7 @@ lasts from a fault until clients are served well again. It harms clients if it b
 				if err != nil {
 					return err
 				}
+				printNotes(c, scenario.Notes(o))
 				sweep := scenarios.Sweep{Scenario: scenario, Options: o, From: o.Seed, To: o.Seed, Workers: workers}
 				if seeds != "" {
 					if sweep.From, sweep.To, err = seedRange(seeds); err != nil {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -53,9 +52,7 @@ it. The exit code is 0 even if checks fail.`,
 			for _, v := range cmp.Variants {
 				notes = append(notes, numberedMoves(v.Scenario, v.Options)...)
 			}
-			for _, note := range slices.Compact(notes) {
-				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", note)
-			}
+			printNotes(c, notes)
 			cmp.Workers = workers
 			bar := newProgress(c.ErrOrStderr(), cmp.Runs())
 			cmp.Progress = func(runs uint64, _ func() *compare.Table) { bar.update(runs, "") }

@@ -33,6 +33,7 @@ The server boots 10ms later. The seed decides which unsynced data survives, so o
 			if err != nil {
 				return err
 			}
+			printNotes(c, scenario.Notes(o))
 			search, err := crashpoints.New(c.Context(), scenario, o, node)
 			if err != nil {
 				return err

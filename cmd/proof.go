@@ -100,6 +100,10 @@ func (pr *proof) write(out io.Writer, sweep scenarios.Sweep) error {
 		b.WriteString("This covers only:\n")
 		writeRows(&b, pr.scope(sweep.Options.Extend(sweep.Scenario), sweep.Options))
 		writeControls(&b, pr.Controls)
+	} else {
+		for _, note := range pr.Notes { // a service that does not run can be the reason
+			fmt.Fprintf(&b, "  note: %s\n", note)
+		}
 	}
 	_, err := io.WriteString(out, b.String())
 	return err
@@ -148,5 +152,6 @@ func (pr *proof) scope(s *scenarios.Scenario, o scenarios.Options) [][]string {
 	if pr.Saved != "" {
 		section("saved run", []string{pr.Saved})
 	}
+	section("notes", pr.Notes)
 	return rows
 }

@@ -73,6 +73,7 @@ The scenario can be a saved failure. Its seed runs first, and must not fail any 
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
 			}
+			printNotes(c, numberedMoves(scenario, o))
 			result := proof{below: below, confidence: confidence, sure: sure}
 			if err := result.run(p, c, sweep); err != nil {
 				return err

@@ -41,6 +41,7 @@ safety checks. Otherwise the exit code is 1. Ctrl-C prints the results so far.`,
 			if search.Scenario, search.Options, err = s.loadSeed(c, args[0]); err != nil {
 				return err
 			}
+			printNotes(c, search.Scenario.Notes(search.Options))
 			bar := newProgress(c.ErrOrStderr(), 0)
 			search.Progress = func(done, all int) {
 				if bar.total = uint64(all); done > 0 {

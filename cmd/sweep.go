@@ -62,9 +62,7 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 			if err != nil {
 				return err
 			}
-			for _, n := range slices.Concat(scenario.System.Notes, o.Notes, numberedMoves(scenario, o)) {
-				fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", n)
-			}
+			printNotes(c, scenario.Notes(o), numberedMoves(scenario, o))
 			sweep := scenarios.Sweep{Scenario: scenario.ForSweep(o), Options: o, From: from, To: to, Workers: workers, Stop: stop}
 			if engine.IsWorker() {
 				return engine.Serve(sweep, c.InOrStdin())
@@ -104,6 +102,13 @@ loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 	c.Flags().StringVar(&config.Share, "share", "", "`ADDRESS` share the seeds with all machines that run this command, such as 10.0.0.5:4222; start first on the machine with this address, and set ORRERY_SHARE_SECRET on all")
 	c.Flags().BoolVar(&save, "save", false, "reduce one failure of each cause and save it as a test in "+savedIn+", as shrink does")
 	return c
+}
+
+// printNotes tells the user before a long command what its results will not show.
+func printNotes(c *cobra.Command, notes ...[]string) {
+	for _, note := range slices.Compact(slices.Concat(notes...)) {
+		fmt.Fprintf(c.ErrOrStderr(), "orrery: %s\n", note)
+	}
 }
 
 // stormPlace returns the file and the line of a scenario's storm.

@@ -109,7 +109,7 @@ func (c Catalog) Load(name string) (*Scenario, error) {
 		} else if text != nil {
 			sc, err := Parse(name+", as imported", text, c.find)
 			if err == nil {
-				sc.File = name
+				sc.File, sc.drafted = name, true
 			}
 			return sc, err
 		}
@@ -125,6 +125,16 @@ func (c Catalog) Load(name string) (*Scenario, error) {
 		return s.Scenario(short)
 	}
 	return nil, c.unknownScenario(name)
+}
+
+// Notes returns what every result of several runs must say about them: that the scenario is only a model of some files, which
+// services do not run, and which inputs do not count. A [Report] has the same texts in Shows and Notes.
+func (s *Scenario) Notes(o Options) []string {
+	var notes []string
+	if s.drafted && s.Shows != "" {
+		notes = strings.Split(s.Shows, "\n")
+	}
+	return slices.Concat(notes, s.System.Notes, o.Notes)
 }
 
 // isScenario reports whether a text has the field scenario, so that no other reader is asked.

@@ -29,7 +29,7 @@ func (c Catalog) LoadReal(path string) (*Scenario, error) {
 	}
 	s, err := Parse(path+", as imported", text, c.find)
 	if err == nil {
-		s.File, s.real = path, true
+		s.File, s.real, s.drafted = path, true, true
 	}
 	return s, err
 }

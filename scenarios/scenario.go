@@ -55,6 +55,7 @@ type Scenario struct {
 	describedBy []string    // the [System.Fields] of a described system
 	describer   *System     // the system that has read these fields
 	real        bool        // see [Catalog.LoadReal]
+	drafted     bool        // Orrery has written it while loading, so the user has not read its field shows
 	driven      *Driven     // nil unless the run drives itself
 
 	start *time.Duration // from which Faults, Storm and Run count; nil leaves it to [System.Ready]

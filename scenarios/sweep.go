@@ -98,6 +98,7 @@ type Summary struct {
 	Twice    int            `json:"twice"`              // seeds that ran twice to compare their hashes
 	Events   uint64         `json:"events"`
 	Warnings []string       `json:"warnings,omitempty"` // about the scenario file
+	Notes    []string       `json:"notes,omitempty"`    // what does not run or does not count, such as the code behind a model
 
 	Workload    string       `json:"workload"`              // see [Scenario.WorkloadText]
 	Replacement *Replacement `json:"replacement,omitempty"` // if Scenario is another file than the one that was asked for
@@ -157,7 +158,7 @@ func (s Sweep) Run(ctx context.Context) (*Summary, error) {
 	q := &queue{Sweep: s, next: s.From, cancel: cancel, done: map[uint64]bool{}, sum: &Summary{
 		Scenario: s.Scenario.FullName(), Mutant: s.Options.mutant(s.Scenario), From: s.From, To: s.To,
 		Outcomes: map[string]int{}, Expected: s.Scenario.Expect.String(), Warnings: s.Scenario.Warnings, storm: s.Scenario.isStorm(),
-		dense: s.Scenario.isDense(), code: code,
+		dense: s.Scenario.isDense(), code: code, Notes: s.Scenario.Notes(s.Options),
 		Workload: s.Options.Extend(s.Scenario).WorkloadText(), Replacement: s.Scenario.replacement,
 	}}
 	for _, r := range s.Done {

@@ -97,6 +97,7 @@ func (d *draft) project(r *compose.Reader) error {
 	}
 	for _, note := range outline.Notes {
 		d.left = append(d.left, printable(note))
+		d.unlike = append(d.unlike, printable(note)+".")
 	}
 	for _, f := range r.Documents() {
 		d.sources = append(d.sources, printable(filepath.Base(f.Path)))
@@ -111,6 +112,7 @@ func (d *draft) project(r *compose.Reader) error {
 		switch name := serviceName(s.Name); {
 		case s.Profile != "":
 			d.leaveAt(s.Place, "%s: it starts only with COMPOSE_PROFILES=%s in .env", s.Name, s.Profile)
+			d.unlike = append(d.unlike, printable(fmt.Sprintf("%s is not in the model: it starts only with COMPOSE_PROFILES=%s.", s.Name, s.Profile)))
 		case s.Replicas == 0:
 			d.leaveAt(s.Place, "%s: it has no replicas", s.Name)
 		case s.IsJob:

@@ -106,6 +106,7 @@ type draft struct {
 	paths        map[string]*way   // of ingresses
 	kubernetes   bool
 	composed     bool              // one of the files is a Compose file
+	unlike       []string          // how the project differs from what docker compose up may start
 	seen         []string          // files and folders that were read
 	owners       map[string]string // the first namespace of each name
 	configMaps   []configMap

@@ -8,7 +8,8 @@ import (
 	"github.com/orrery-sim/orrery/sim/record"
 )
 
-// summary returns the lines with which a run of the draft begins: the calls, and the number of things left out.
+// summary returns the lines with which a run of the draft begins: the calls, the parts of a Compose project that are
+// missing, and the number of things left out.
 func (d *draft) summary() []string {
 	const most = 8
 	var callers []string
@@ -37,7 +38,7 @@ func (d *draft) summary() []string {
 	if len(callers) > 0 && d.onlyProxiesCall() {
 		lines = append(lines, "No call was found behind the proxy, so failures cannot spread there. Import traces together with these files.")
 	}
-	return append(lines, d.leftSummary()...)
+	return slices.Concat(lines, d.unlike, d.leftSummary())
 }
 
 func (d *draft) leftSummary() []string {

@@ -10,6 +10,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/orrery-sim/orrery/checker"
+	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
 	"github.com/orrery-sim/orrery/sim"
 )
@@ -23,12 +24,13 @@ type sample struct {
 	latencies map[string][]time.Duration // by kind of operation; "" has those of all
 	numbers   map[string]float64         // by the name of their row; those without a value are missing
 	rows      []Row
+	fruitless []faults.Hit // of the faults without any effect
 	former    formerSample
 }
 
 func newSample(r *scenarios.Report) *sample {
 	s := &sample{command: r.Command, hash: r.Hash, numbers: map[string]float64{}, latencies: map[string][]time.Duration{}}
-	s.former = newFormerSample(r)
+	s.former, s.fruitless = newFormerSample(r), fruitless(r.Hits)
 	for _, c := range r.Checks {
 		if c.Verdict == checker.Violated {
 			s.failed = append(s.failed, c.Check)

@@ -29,6 +29,7 @@ type Table struct {
 
 	Workloads    []string                 `json:"workloads"`              // of the Scenarios, in the same order
 	Replacements []*scenarios.Replacement `json:"replacements,omitempty"` // earlier files that ran instead of present ones
+	Notes        []string                 `json:"notes,omitempty"`        // what does not run, and faults without any effect
 
 	caveat  string // what else can explain a difference
 	rows    []Row
@@ -110,6 +111,7 @@ func (q *queue) table() *Table {
 	} else if slices.ContainsFunc(q.Variants, isDense) {
 		t.caveat = "A dense storm can draw other faults and settings for each column."
 	}
+	t.Notes = t.findNotes(q.Variants)
 	t.setFormer(one)
 	t.rows = t.findRows()
 	t.Summary = t.summarize()
@@ -232,7 +234,7 @@ func (t *Table) WriteJSON(out io.Writer) error {
 }
 
 // WriteCSV writes a line for each column, with its settings and all numbers. Times are in nanoseconds,
-// and shares from 0 to 1.
+// and shares from 0 to 1. If an earlier file has run for all columns, a last cell names it.
 func (t *Table) WriteCSV(out io.Writer) error {
 	w := csv.NewWriter(out)
 	var head []string
@@ -242,6 +244,10 @@ func (t *Table) WriteCSV(out io.Writer) error {
 	head = append(head, "runs")
 	for _, r := range t.rows {
 		head = append(head, r.Name)
+	}
+	var file []string
+	if len(t.Replacements) > 0 && len(t.Scenarios) == 1 { // several scenarios are among the settings
+		head, file = append(head, "file"), t.Scenarios
 	}
 	if err := w.Write(head); err != nil {
 		return err
@@ -255,7 +261,7 @@ func (t *Table) WriteCSV(out io.Writer) error {
 			}
 			line = append(line, cell)
 		}
-		if err := w.Write(line); err != nil {
+		if err := w.Write(append(line, file...)); err != nil {
 			return err
 		}
 	}
@@ -358,6 +364,9 @@ func (t *Table) WriteText(out io.Writer, width int) error {
 	b.WriteString(", " + t.seeds() + "\n")
 	for _, r := range t.Replacements {
 		b.WriteString(strings.Join(words.Wrap("note: "+r.String(), width), "\n") + "\n")
+	}
+	for _, note := range t.Notes {
+		b.WriteString(strings.Join(words.Wrap("note: "+note, width), "\n") + "\n")
 	}
 	if t.Summary != "" {
 		b.WriteString("\n" + strings.Join(words.Wrap(t.Summary, width), "\n") + "\n")
