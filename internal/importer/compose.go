@@ -112,7 +112,8 @@ func (d *draft) project(r *compose.Reader) error {
 		switch name := serviceName(s.Name); {
 		case s.Profile != "":
 			d.leaveAt(s.Place, "%s: it starts only with COMPOSE_PROFILES=%s in .env", s.Name, s.Profile)
-			d.unlike = append(d.unlike, printable(fmt.Sprintf("%s is not in the model: it starts only with COMPOSE_PROFILES=%s.", s.Name, s.Profile)))
+			note := fmt.Sprintf("%s is not in the model: it starts only with COMPOSE_PROFILES=%s.", s.Name, s.Profile)
+			d.unlike = append(d.unlike, printable(note))
 		case s.Replicas == 0:
 			d.leaveAt(s.Place, "%s: it has no replicas", s.Name)
 		case s.IsJob:
