@@ -75,6 +75,9 @@ func (r *Reader) Learn(deployment Deployment, reserved []string) (*Model, error)
 		return nil, errors.New(strings.Join(append([]string{"no trace shows a request of a user"}, m.Notes...), "\n  "))
 	}
 	m.Notes = slices.Concat(m.Notes, f.mergeRare(), f.alignClocks())
+	if err := f.checkWidth(); err != nil {
+		return nil, err
+	}
 	l := &learner{forest: f, recordings: f.findRecordings(entries), services: map[name]*Service{}}
 	requests := f.learnRequests()
 	for _, q := range requests {

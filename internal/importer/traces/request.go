@@ -17,12 +17,15 @@ type request struct {
 	visits []*visit // from which it is learnt
 	stages [][]*call
 	async  []*call
+
+	awaited map[endpoint]*call // the calls of all stages
 }
 
 // call collects all calls from one request to one endpoint.
 type call struct {
 	to       endpoint
-	callers  int      // visits that make it
+	extents  []extent // one for each visit that makes it, in the order of the request's visits
+	stage    int
 	visits   []*visit // that it causes
 	parallel bool     // its repetitions overlap
 	circular bool     // it leads back to its caller, so the model leaves it out
@@ -118,20 +121,25 @@ func (v *visit) shape() string {
 type extent struct {
 	from, to time.Duration
 	sum      time.Duration // of the lengths of the calls
+	visit    int           // its index in the request
 }
 
-func (v *visit) extentOf(to endpoint) (x extent, found bool) {
-	for _, c := range v.calls {
-		if c.endpoint != to {
-			continue
+// extentsOf returns the extents of the calls of some visits, by the endpoints that they call.
+func extentsOf(visits []*visit) map[endpoint][]extent {
+	all := map[endpoint][]extent{}
+	for i, v := range visits {
+		for _, c := range v.calls {
+			from, until := c.began(), c.began()+c.took()
+			list := all[c.endpoint]
+			if len(list) == 0 || list[len(list)-1].visit != i {
+				list = append(list, extent{from: from, to: until, visit: i})
+				all[c.endpoint] = list
+			}
+			x := &list[len(list)-1]
+			x.from, x.to, x.sum = min(x.from, from), max(x.to, until), x.sum+c.took()
 		}
-		from, until := c.began(), c.began()+c.took()
-		if !found {
-			x.from, x.to, found = from, until, true
-		}
-		x = extent{min(x.from, from), max(x.to, until), x.sum + c.took()}
 	}
-	return x, found
+	return all
 }
 
 // learnCalls finds the calls of a request, and puts those that mostly overlap into one stage.
@@ -140,27 +148,29 @@ func (q *request) learnCalls() {
 	for _, v := range q.visits {
 		made = append(made, v.calls...)
 	}
+	extents := extentsOf(q.visits)
 	var awaited []*call
 	for _, visits := range groupBy(made, endpointOf) {
-		callers := groupBy(visits, func(v *visit) *visit { return v.caller })
-		c := &call{to: visits[0].endpoint, callers: len(callers), visits: visits}
-		if c.parallel = q.repeatsOverlap(c); c.isAsync() {
+		c := &call{to: visits[0].endpoint, extents: extents[visits[0].endpoint], visits: visits}
+		if c.parallel = c.repeatsOverlap(); c.isAsync() {
 			q.async = append(q.async, c)
 			continue
 		}
-		at := slices.IndexFunc(awaited, func(other *call) bool { return q.precedes(c, other) })
+		at := slices.IndexFunc(awaited, c.precedes)
 		if at < 0 {
 			at = len(awaited)
 		}
 		awaited = slices.Insert(awaited, at, c)
 	}
+	q.awaited = map[endpoint]*call{}
 	for _, c := range awaited {
 		last := len(q.stages) - 1
-		if last >= 0 && slices.ContainsFunc(q.stages[last], func(other *call) bool { return q.overlap(c, other) }) {
+		if last >= 0 && slices.ContainsFunc(q.stages[last], c.overlaps) {
 			q.stages[last] = append(q.stages[last], c)
 		} else {
 			q.stages = append(q.stages, []*call{c})
 		}
+		q.awaited[c.to], c.stage = c, len(q.stages)-1
 	}
 }
 
@@ -176,40 +186,40 @@ func (c *call) isAsync() bool {
 }
 
 // mostly reports whether a relation holds in most of the visits that make both calls.
-func (q *request) mostly(a, b *call, holds func(a, b extent) bool) bool {
+func mostly(a, b []extent, holds func(a, b extent) bool) bool {
 	votes := 0
-	for _, v := range q.visits {
-		x, hasA := v.extentOf(a.to)
-		y, hasB := v.extentOf(b.to)
+	for len(a) > 0 && len(b) > 0 {
 		switch {
-		case !hasA || !hasB:
-		case holds(x, y):
-			votes++
+		case a[0].visit < b[0].visit:
+			a = a[1:]
+		case a[0].visit > b[0].visit:
+			b = b[1:]
+		case holds(a[0], b[0]):
+			a, b, votes = a[1:], b[1:], votes+1
 		default:
-			votes--
+			a, b, votes = a[1:], b[1:], votes-1
 		}
 	}
 	return votes > 0
 }
 
-func (q *request) precedes(a, b *call) bool {
-	return q.mostly(a, b, func(a, b extent) bool { return a.from < b.from })
+func (c *call) precedes(other *call) bool {
+	return mostly(c.extents, other.extents, func(a, b extent) bool { return a.from < b.from })
 }
 
-// overlap allows for a tenth of the shorter call, by which times can be rounded or clocks differ. Two loops that take
+// overlaps allows for a tenth of the shorter call, by which times can be rounded or clocks differ. Two loops that take
 // turns do not overlap: their calls fit into their common time.
-func (q *request) overlap(a, b *call) bool {
-	return q.mostly(a, b, func(x, y extent) bool {
+func (c *call) overlaps(other *call) bool {
+	return mostly(c.extents, other.extents, func(x, y extent) bool {
 		busyX, busyY := min(x.sum, x.to-x.from), min(y.sum, y.to-y.from)
 		return busyX+busyY-min(busyX, busyY)/10 > max(x.to, y.to)-min(x.from, y.from)
 	})
 }
 
 // repeatsOverlap reports whether the repetitions of a call took clearly longer than the time that they span.
-func (q *request) repeatsOverlap(c *call) bool {
+func (c *call) repeatsOverlap() bool {
 	var sum, spanned time.Duration
-	for _, v := range q.visits {
-		x, _ := v.extentOf(c.to)
+	for _, x := range c.extents {
 		sum, spanned = sum+x.sum, spanned+x.to-x.from
 	}
 	return sum > spanned+spanned/4
@@ -218,31 +228,45 @@ func (q *request) repeatsOverlap(c *call) bool {
 // ownTime returns what remains of a visit's time without the stages of its request and the way through the network.
 // So the times of the model add up to the recorded ones.
 func (q *request) ownTime(v *visit) time.Duration {
+	waits := map[*call]time.Duration{} // as the model would have them
+	stages := map[int]time.Duration{}
 	own := v.took() - 2*Latency
-	for _, stage := range q.stages {
-		var longest time.Duration
-		for _, c := range stage {
-			if !c.circular {
-				longest = max(longest, c.waitOf(v))
-			}
+	for _, made := range v.calls {
+		c := q.awaited[made.endpoint]
+		if c == nil || c.circular {
+			continue
 		}
-		own -= longest
+		if c.parallel {
+			waits[c] = max(waits[c], made.took())
+		} else {
+			waits[c] += made.took()
+		}
+		if longer := waits[c] - stages[c.stage]; longer > 0 {
+			stages[c.stage], own = waits[c], own-longer
+		}
 	}
 	return max(own, 0)
 }
 
-// waitOf returns the time that a visit would wait for this call in the model.
-func (c *call) waitOf(v *visit) (wait time.Duration) {
-	for _, made := range v.calls {
-		switch {
-		case made.endpoint != c.to:
-		case c.parallel:
-			wait = max(wait, made.took())
-		default:
-			wait += made.took()
+// The time to order the calls of an endpoint grows with the square of their number. So does that for the services of a draft.
+const (
+	mostTargets  = 1000
+	mostServices = 2000
+)
+
+// checkWidth refuses traces that are too wide for a model.
+func (f *forest) checkWidth() error {
+	const hint = "\nhint: export the traces of fewer requests, or take IDs out of the names of services"
+	if n := len(groupBy(f.visits, serviceOf)); n > mostServices {
+		return fmt.Errorf("the traces have %d services, more than the limit of %d"+hint, n, mostServices)
+	}
+	for _, visits := range groupBy(f.visits, endpointOf) {
+		if n := len(extentsOf(visits)); n > mostTargets {
+			service, operation := f.names.texts[serviceOf(visits[0])], f.names.texts[visits[0].endpoint.operation]
+			return fmt.Errorf("%s of %s calls %d endpoints, more than the limit of %d"+hint, operation, service, n, mostTargets)
 		}
 	}
-	return wait
+	return nil
 }
 
 // breakCircles marks the calls that lead back to an endpoint on their way. A model cannot know when recursion ends.

@@ -44,9 +44,10 @@ func (l *learner) branches(q *request, c *call, verb string) (together, later []
 	if c.circular {
 		return nil, nil
 	}
-	share := float64(c.callers) / float64(len(q.visits))
-	times := len(c.visits) / c.callers
-	more := float64(len(c.visits)%c.callers) / float64(c.callers)
+	callers := len(c.extents)
+	share := float64(callers) / float64(len(q.visits))
+	times := len(c.visits) / callers
+	more := float64(len(c.visits)%callers) / float64(callers)
 	if more > 1-negligible {
 		times, more = times+1, 0
 	}

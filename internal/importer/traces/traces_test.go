@@ -371,3 +371,20 @@ func BenchmarkImport(b *testing.B) {
 		})
 	}
 }
+
+func TestWideTraces(t *testing.T) {
+	for services, want := range map[int]string{
+		mostTargets:     "<nil>",
+		mostTargets + 1: "calls 1001 endpoints, more than the limit of 1000",
+		mostServices:    "more than the limit of 2000",
+	} {
+		root := serve("shop page", 0, 100)
+		for i := range 5 * mostTargets {
+			root.below = append(root.below, serve(fmt.Sprintf("s%d get", i%services), 1, 2))
+		}
+		_, err := read(t, recorder{count: 1, trace: func(int) node { return root }}.text())
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%d services: got %v, want %s", services, err, want)
+		}
+	}
+}
