@@ -95,7 +95,8 @@ var libraries = []struct{ pkg, may, why string }{
 	{"nodes/program", "go.yaml.in/yaml/v3 github.com/tidwall/gjson", "scenario files describe programs, and name parts of their JSON answers"},
 	{"nodes/program/internal/wasm", "github.com/tetratelabs/wazero", "it runs users' programs as WebAssembly"},
 	{"nodes/program/internal/deploy", "go.yaml.in/yaml/v3", "scenario files describe programs"},
-	{"internal/importer/compose", "github.com/compose-spec/compose-go go.yaml.in/yaml/v3 github.com/mattn/go-shellwords github.com/sirupsen/logrus", "it reads Compose files as Docker does"},
+	{"internal/importer/compose", "github.com/compose-spec/compose-go go.yaml.in/yaml/v3 github.com/mattn/go-shellwords " +
+		"github.com/sirupsen/logrus github.com/moby/patternmatcher", "it reads Compose files as Docker does"},
 	{"nodes/program/internal/installed", "golang.org/x/sys", "it starts servers and gives them turns with system calls of Linux"},
 	{"nodes/program/internal/collector", "golang.org/x/net", "it reads the frames of HTTP/2, in which programs export spans"},
 	{"internal/view/spans", "go.opentelemetry.io/collector/pdata", "it decodes the spans that programs export"},

@@ -22,6 +22,8 @@ type mount struct{ from, to string }
 // copier reads the files of services.
 type copier struct {
 	root string // no file outside of it is read, not even through a link
+
+	ignored *ignored // for the files of an image
 }
 
 // mostBytes is the limit for one mount. Each run writes its files to a simulated disk.
@@ -63,9 +65,19 @@ func (c *copier) read(m mount) (files map[string]string, err error) {
 		if err != nil {
 			return err
 		}
-		skipped := isSource && name != top && entry.Name() != ".env" && unneeded.MatchString(entry.Name())
+		isIgnored, err := c.ignored.has(filepath.Join(c.root, name), entry.IsDir())
+		if err != nil {
+			return fmt.Errorf(".dockerignore: %w", err)
+		}
+		if isIgnored && name == top {
+			return errors.New(".dockerignore excludes it")
+		}
+		skipped := isIgnored || isSource && name != top && entry.Name() != ".env" && unneeded.MatchString(entry.Name())
 		if skipped && entry.IsDir() {
 			return fs.SkipDir
+		}
+		if isIgnored {
+			return nil
 		}
 		if entry.IsDir() {
 			inputs.Note(filepath.Join(c.root, name))

@@ -88,7 +88,16 @@ func (s *Service) read(r *Reader, project *types.Project, files *copier) error {
 	if s.IsObserver() {
 		return nil
 	}
-	for _, m := range slices.Concat(built.copies, mounts(&c)) {
+	image := copier{root: files.root}
+	if len(built.copies) > 0 {
+		if image.ignored, err = r.readIgnored(c.Build); err != nil {
+			return err
+		}
+	}
+	for _, m := range built.copies {
+		image.copy(s, m)
+	}
+	for _, m := range mounts(&c) {
 		files.copy(s, m)
 	}
 	return s.readObjects(project, &c, files)
