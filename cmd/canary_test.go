@@ -3,6 +3,7 @@ package cmd
 import (
 	"bytes"
 	"compress/gzip"
+	"context"
 	"io"
 	"io/fs"
 	"os"
@@ -15,7 +16,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	engine "github.com/orrery-sim/orrery/cmd/internal/sweep"
 	"github.com/orrery-sim/orrery/internal/dev/effort"
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 // inCanaryProject makes a folder with a service that prints and sends its secrets the current one. Each secret has the word CANARY.
@@ -28,15 +31,19 @@ func inCanaryProject(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const exporter = "go.opentelemetry.io/otel/exporters/otlp/otlptrace" // a program with this package gets a collector
 	tree := fstest.MapFS{}
 	for name, text := range map[string]string{
-		"main.go": string(source), "go.mod": "module example.com/canary\n\ngo 1.26\n",
-		".env": "API_KEY=CANARY-of-dotenv\nFLAG=CANARY-argument", "api.env": "GREETING=CANARY-of-file", "key.txt": "CANARY-secret",
+		"main.go": string(source), "otel.go": "package main\nimport _ \"" + exporter + "\"",
+		"go.mod":      "module example.com/canary\ngo 1.26\nrequire " + exporter + " v1.0.0\nreplace " + exporter + " => ./otel",
+		"otel/go.mod": "module " + exporter, "otel/otel.go": "package otlptrace\nfunc init() { println() }",
+		".env": "API_KEY=CANARY-of-dotenv\nFLAG=CANARY-argument", "key.txt": "CANARY-secret",
+		"api.env":  "GREETING=CANARY-of-file\nTENANT=CANARY_in_name\nSTAGE=production\nHOOK=http://hooks.example/CANARY1path",
 		"data/log": "1", "data/gone": "g", "data/mapped": "m", "data/old/a": "a",
 		"compose.yaml": `services:
   api:
     build: .
-    command: [api, "${FLAG}"]
+    command: [api, "-dsn=host=db;password=CANARY-in-flag", "${FLAG}"]
     env_file: api.env
     environment: {API_KEY: "${API_KEY}", DATABASE_URL: "postgres://ann:CANARY@db/a", LITERAL: CANARY-literal, MODE: "1"}
     secrets: [key]
@@ -47,6 +54,7 @@ compose: compose.yaml
 programs: {api: {env: {OWN: "amqp://ann:CANARY-in-url@queue"}}}
 http: {read: "GET :8080/wrong/{key}", write: "PUT :8080/{key} {value}"}
 prints: {sometimes: [of-dotenv]}
+metrics: {request: GET :8080/metrics, every: 200ms}
 workload: {clients: 2, every: 100ms}
 faults: ["at 300ms for 100ms: crash api"]
 run: 1s
@@ -54,7 +62,11 @@ settle: 0s`,
 		"unreadable.yaml": "scenario: unreadable\ncompose: .\nhttp: {read: 'GET :8080/{key}', write: 'PUT :8080/{key} {value}'}\nrun: 1s",
 		"users.yaml":      "scenario: users\ncompose: .\nusers: {look: [{request: GET :8080/, expect: 404}]}\nrun: 1s",
 		"calm.yaml":       "scenario: calm\ncompose: .\nhttp: {get: GET :8080/, post: GET :8080/}\nworkload: {clients: 2, every: 100ms}",
-		"rules.yml":       "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]",
+		"metrics.yaml": "scenario: metrics\ncompose: .\nhttp: {get: GET :8080/, post: GET :8080/}\nmetrics: GET :8080/metrics\n" +
+			"workload: {clients: 1, every: 200ms}\nrun: 6s",
+		"rules.yml": `groups: [{name: a, rules: [{alert: Down, expr: up == 0}, {alert: Selected, expr: 'errors{stage="production"} > 0'},
+  {alert: Two, expr: 'count(jobs) == 2'}, {alert: Hint, expr: jobs_CANAR_in_name > 0},
+  {alert: Each, expr: '{__name__=~"jobs.*"} > 0', annotations: {summary: "{{ $labels }}"}}]}]`,
 	} {
 		tree[name] = &fstest.MapFile{Data: []byte(text)}
 	}
@@ -78,7 +90,7 @@ var canaryLines = []string{
 	"shrink leaks.yaml --runs 10 --json --output saved.yaml",
 	"trace leaks.yaml", "trace leaks.yaml --why violation",
 	"odds leaks.yaml --futures 2", "crashpoints leaks.yaml",
-	"alerts rules.yml leaks.yaml --test out/a.yaml",
+	"alerts rules.yml leaks.yaml --test out/a.yaml", "alerts rules.yml metrics.yaml --json --test out/b.yaml",
 	"incidents calm.yaml --count 1 --output out/incidents",
 	"explain leaks.yaml", "import compose.yaml",
 }
@@ -141,6 +153,7 @@ func TestCanary(t *testing.T) {
 		t.Fatal(err)
 	}
 	outputs["saved.yaml"] = strings.Replace(string(saved), "CANARY-in-url", "", 1) // the run needs what its scenario says
+	outputs["the journal"] = journalOf(t, "leaks.yaml", scenarios.Values{"api.MODE": "exit", "api.OWN": "redis://:CANARY-typed@cache"})
 	for name, text := range outputs {
 		if at := strings.Index(text, "CANARY"); at >= 0 {
 			t.Errorf("%s shows a secret: %.160q", name, text[max(0, at-100):])
@@ -151,12 +164,65 @@ func TestCanary(t *testing.T) {
 			t.Errorf("the log lacks %s", want)
 		}
 	}
+	for name, wanted := range map[string][]string{
+		filepath.Join("out", "a.otlp.json"): {"own span "},
+		filepath.Join("out", "a.om"):        {`key="***_2"`, `key="***_3"`, "jobs_hidden{"},
+		filepath.Join("out", "b.yaml"):      {`errors{`, `stage="production"`, `key="***_2"`},
+		"the journal":                       {"api ended with exit status 2"},
+	} {
+		for _, want := range wanted {
+			if !strings.Contains(outputs[name], want) {
+				t.Errorf("%s lacks %s", name, want)
+			}
+		}
+	}
+	if text, _ := outputOf(t, "alerts rules.yml metrics.yaml"); !strings.Contains(text, "never fired: Down\n") {
+		t.Errorf("the rules must see the real labels:\n%s", text)
+	}
 	if text, code := outputOf(t, "run saved.yaml"); code != 1 || strings.Contains(text, "not the saved run") {
 		t.Errorf("the saved run does not repeat:\n%s", text)
 	}
 	if text, _ := outputOf(t, "run leaks.yaml --json"); !regexp.MustCompile(`of-dotenv\\"": [1-9]`).MatchString(text) {
 		t.Errorf("the field prints must see the real lines:\n%s", text)
 	}
+}
+
+// journalOf interrupts a sweep after its first result, and returns its journal. Commands keep none in a test.
+func journalOf(t *testing.T, file string, knobs scenarios.Values) string {
+	t.Helper()
+	scenario, err := installed.systems.Load(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cache, err := os.UserCacheDir() // another folder would build the program again
+	if err != nil {
+		t.Fatal(err)
+	}
+	pattern := filepath.Join(cache, "orrery", "sweeps", "*.jsonl")
+	older, _ := filepath.Glob(pattern) // the pattern is valid
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	s := scenarios.Sweep{Scenario: scenario, Options: scenarios.Options{Knobs: knobs}, From: 1, To: 1000, Workers: 1}
+	s.Progress = func(sum *scenarios.Summary) {
+		if sum.Done > 0 {
+			interrupt()
+		}
+	}
+	if _, err := engine.Run(ctx, s, engine.Config{Journal: true, Notes: io.Discard}); err != nil {
+		t.Fatal(err)
+	}
+	paths, _ := filepath.Glob(pattern)
+	for _, path := range paths {
+		text, _ := os.ReadFile(path) // another sweep can have removed its own
+		if !slices.Contains(older, path) && bytes.Contains(text, []byte(scenario.FullName())) {
+			if err := os.Remove(path); err != nil {
+				t.Error(err)
+			}
+			return string(text)
+		}
+	}
+	t.Fatal("the sweep has left no journal")
+	return ""
 }
 
 func unpacked(path string) (string, error) {

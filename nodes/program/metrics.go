@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
@@ -72,7 +71,6 @@ func (r *parser) readMetrics(n *yaml.Node) {
 type monitor struct {
 	*scrapes // nil if the file names no metrics
 	watchers []func(inventory.Page)
-	mask     func(string) string
 }
 
 var _ inventory.Instrumented = (*state)(nil)
@@ -91,7 +89,6 @@ func (m *monitor) placeMonitor(c *scenarios.Cluster, s *scrapes) {
 	if m.scrapes = s; s == nil {
 		return
 	}
-	m.mask = c.State().(*state).Secrets.Mask
 	type target struct {
 		node    *sim.Node
 		request *request
@@ -128,14 +125,7 @@ func (m *monitor) scrape(p *sim.Proc, server *sim.Node, r *request) {
 			err = fmt.Errorf("%s %s has the status %d", r.method, r.target, status)
 		}
 		for _, see := range m.watchers {
-			see(inventory.Page{Node: server.Name(), At: at, Boot: server.Incarnation(), Text: maskLabels(body, m.mask), Err: err})
+			see(inventory.Page{Node: server.Name(), At: at, Boot: server.Incarnation(), Text: body, Err: err})
 		}
 	}
-}
-
-var labelOrComment = regexp.MustCompile(`(?m)"(?:[^"\\\n]|\\.)*"|^# HELP \S+ .*`)
-
-// maskLabels hides secrets in a page of metrics. Its names and numbers stay, or the page could not be read.
-func maskLabels(page string, mask func(string) string) string {
-	return labelOrComment.ReplaceAllStringFunc(page, mask)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/prometheus/prometheus/promql"
 	"github.com/prometheus/prometheus/promql/parser"
 
+	"github.com/orrery-sim/orrery/internal/base/secret"
 	"github.com/orrery-sim/orrery/telemetry"
 	"github.com/orrery-sim/orrery/telemetry/metrics"
 )
@@ -52,6 +53,9 @@ type evaluation struct {
 	made     map[*rule][]labels.Labels // series of the last evaluation
 	alarms   []*Alarm
 	errs     map[*rule]error // the first of each
+
+	mask    func(string) string
+	aliases *secret.Aliases
 }
 
 // Evaluate returns the alerts that fired in a run, whose meter has finished. The rules do not see the
@@ -76,7 +80,9 @@ func (r *Rules) newEvaluation(ctx context.Context, m *metrics.Meter, begin time.
 		ctx: ctx, store: newStore(), choice: r.choose(seen), every: m.Every(), problems: []error{m.Scraper().Problem()},
 		begin: (begin + m.Every() - 1).Truncate(m.Every()), end: times[len(times)-1].Truncate(m.Every()),
 		active: map[*rule]map[uint64]*active{}, made: map[*rule][]labels.Labels{}, errs: map[*rule]error{},
+		mask: m.Scraper().Mask, aliases: r.aliases(m.Scraper().Mask),
 	}
+	e.hideHints(r.Unknown)
 	e.engine = promql.NewEngine(promql.EngineOpts{
 		MaxSamples: 50_000_000, Timeout: time.Minute, LookbackDelta: 5 * time.Minute, // the first and the last are the defaults of Prometheus
 		EnableAtModifier: true, EnableNegativeOffset: true,
@@ -136,7 +142,7 @@ func (e *evaluation) run() error {
 			errs = append(errs, fmt.Errorf("%s:%d: %s: %w", rule.file.path, rule.line, rule.name(), err))
 		}
 	}
-	return errors.Join(append(errs, e.ctx.Err())...)
+	return e.hideResults(errors.Join(append(errs, e.ctx.Err())...))
 }
 
 // uses returns a function that reports whether a rule reads a metric of the run. A recording rule replaces one with its name.

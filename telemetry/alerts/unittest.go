@@ -58,6 +58,7 @@ func (r *Rules) WriteTest(ctx context.Context, out io.Writer, path string, m *me
 	}
 	e := r.newEvaluation(ctx, m, begin)
 	defer e.engine.Close()
+	e.hideSeries()
 	test := unitTest{Every: model.Duration(e.every)}
 	if m.Scraper().Longest()%e.every != 0 {
 		return fmt.Errorf("promtool needs one interval: the programs are scraped every %v, which is no multiple of %v", m.Scraper().Longest(), e.every)

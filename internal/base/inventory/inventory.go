@@ -116,6 +116,6 @@ type Page struct {
 	Node string
 	At   time.Duration // when the scrape began, a multiple of the interval
 	Boot int           // the incarnation of the node
-	Text string        // in Prometheus' text format
+	Text string        // in Prometheus' text format, with the secrets that the program has put into it
 	Err  error
 }

@@ -2,7 +2,6 @@ package secret
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -44,31 +43,16 @@ func (s *Set) MaskBytes(message []byte) []byte {
 	return masked
 }
 
-// Passwords returns a text without the passwords of its URLs.
-func Passwords(text string) string { return (*Set)(nil).Mask(text) }
-
-// password matches what follows :// in a URL with a password. The bytes that end it also end a string in JSON or protobuf.
-var password = regexp.MustCompile(`^[^\x00-\x20:/@"'\\]*:([^\x00-\x20/"\\]+)@`)
-
 // find returns the places of the secrets in the order of their beginnings. They can overlap.
-func (s *Set) find(text string, mayEnd bool) (found []span) {
-	for at := 0; ; {
-		i := strings.Index(text[at:], "://")
-		if i < 0 {
-			break
-		}
-		at += i + len("://")
-		if m := password.FindStringSubmatchIndex(text[at:]); m != nil && text[at+m[2]:at+m[3]] != "xxxxx" { // of escape.Address
-			found = append(found, span{at + m[2], at + m[3]})
-		}
-	}
+func (s *Set) find(text string, isMessage bool) []span {
+	found := findPasswords(text, isMessage)
 	for at := 0; s != nil && len(s.forms) > 0 && at+shortest <= len(text); at++ {
 		bit := int(text[at])<<8 | int(text[at+1])
 		if s.starts[bit/64]&(1<<(bit%64)) == 0 {
 			continue
 		}
 		for _, form := range s.forms[text[at:at+shortest]] {
-			if end := match(text, at, form, mayEnd); end > at {
+			if end := match(text, at, form, isMessage); end > at {
 				found = append(found, span{at, end})
 			}
 		}

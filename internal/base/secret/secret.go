@@ -6,6 +6,7 @@ package secret
 
 import (
 	"encoding/base64"
+	"encoding/hex"
 	"encoding/json"
 	"net/url"
 	"regexp"
@@ -39,6 +40,7 @@ var (
 	wildcard   = regexp.MustCompile(`^(|0\.0\.0\.0|127\.0\.0\.1)$`)
 	login      = regexp.MustCompile(`^(?:[\w+.:-]+://)?[^\s:/@]*:([^\s]+)@`) // also ann:password@tcp(db) of MySQL
 	pair       = regexp.MustCompile(`([\w.-]+)"?\s*[=:]\s*(?:"([^"]*)"|'([^']*)'|([^\s,;&"']+))`)
+	urlParts   = regexp.MustCompile(`[\s/?&=@:#;,"']+`)
 	separators = regexp.MustCompile(`[\s,;&"']+`)
 )
 
@@ -52,22 +54,41 @@ func (s *Set) Add(name, value string) {
 	isSecret := IsName(name)
 	value = strings.TrimSpace(value)
 	s.add(value, isSecret)
+	s.AddCredentials(value)
+	for _, part := range separators.Split(value, -1) {
+		if len(part) >= 16 || isSecret && len(part) >= 8 {
+			s.add(part, isSecret)
+		}
+	}
+}
+
+// AddCredentials adds the parts of a text that give access: the password of an address, the value after a name such as token=,
+// and the parts of a URL that look like tokens, as in the path of a webhook.
+func (s *Set) AddCredentials(value string) {
 	if m := login.FindStringSubmatch(value); m != nil {
 		s.add(m[1], true)
 		if decoded, err := url.PathUnescape(m[1]); err == nil {
 			s.add(decoded, true)
 		}
 	}
-	for _, m := range pair.FindAllStringSubmatch(value, -1) {
+	_, afterScheme, _ := strings.Cut(value, "://")
+	_, query, _ := strings.Cut(value, "?") // in the whole value, it belongs to the pair that the scheme seems to begin
+	for _, m := range pair.FindAllStringSubmatch(value+"\n"+query, -1) {
 		if IsName(m[1]) {
 			s.add(m[2]+m[3]+m[4], true)
 		}
 	}
-	for _, part := range separators.Split(value, -1) {
-		if len(part) >= 16 || isSecret && len(part) >= 8 {
-			s.add(part, isSecret)
+	for _, part := range urlParts.Split(afterScheme, -1) {
+		hasBothCases := part != strings.ToLower(part) && part != strings.ToUpper(part)
+		if len(part) >= 8 && isMixed(part) || len(part) >= 16 && hasBothCases {
+			s.add(part, true)
 		}
 	}
+}
+
+// isMixed reports whether a text has both letters and digits.
+func isMixed(text string) bool {
+	return strings.ContainsAny(text, "0123456789") && strings.ToLower(text) != strings.ToUpper(text)
 }
 
 func (s *Set) add(value string, isSecret bool) {
@@ -78,7 +99,7 @@ func (s *Set) add(value string, isSecret bool) {
 	quoted := strconv.Quote(value)
 	forms := []string{
 		value, quoted[1 : len(quoted)-1], string(asJSON[1 : len(asJSON)-1]), url.QueryEscape(value), url.PathEscape(value),
-		strings.ReplaceAll(value, "'", "''"), // in SQL
+		strings.ReplaceAll(value, "'", "''"), hex.EncodeToString([]byte(value)), // in SQL, as text and as bytea
 	}
 	for _, form := range append(forms, inBase64(value)...) {
 		if start := form[:shortest]; !slices.Contains(s.forms[start], form) {
@@ -90,7 +111,6 @@ func (s *Set) add(value string, isSecret bool) {
 }
 
 func (s *Set) isHarmless(value string, isSecret bool) bool {
-	isMixed := strings.ContainsAny(value, "0123456789") && strings.ToLower(value) != strings.ToUpper(value)
 	switch {
 	case len(value) < shortest, s.isPublic(value):
 		return true
@@ -98,7 +118,7 @@ func (s *Set) isHarmless(value string, isSecret bool) bool {
 		return len(value) < 6 || !isSecret && len(value) < 12
 	case quantity.MatchString(value):
 		return true
-	case !isSecret && len(value) < 8 && (len(value) < 6 || !isMixed):
+	case !isSecret && len(value) < 8 && (len(value) < 6 || !isMixed(value)):
 		return true
 	}
 	m := address.FindStringSubmatch(value)

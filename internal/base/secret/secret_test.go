@@ -20,6 +20,13 @@ func TestMask(t *testing.T) {
 		{"CERT=BEGIN\nMIIEvQIBADANBgkqhkiG9w0\nEND", "line MIIEvQIBADANBgkqhkiG9w0", "line ***"},
 		{`TOKEN=a"b<c d/e`, `"a\"b<c d/e" a%22b%3Cc+d%2Fe "a\"b\u003cc d/e"`, `"***" *** "***"`},
 		{"TOKEN=0123456789abcdef", `"got 01234567..." "got 012345678"… 01234567`, `"got ***..." "got ***"… 01234567`},
+		{"HOOK=http://hooks.example/services/x7Kq2mPw", "POST /services/x7Kq2mPw", "POST /services/***"},
+		{"DSN=http://4f9a01bc77@sentry.example/1", "sentry_key=4f9a01bc77", "sentry_key=***"},
+		{"URL=postgres://db/shop?sslpassword=tulip&sslmode=require", "tulip, require", "***, require"},
+		{"TOKEN=tulip", `a=\x74756c6970`, `a=\x***`},
+		{"A=1", "amqp://a:b/c#d@queue/ pg://db/a?x=1&password=b&y=2", "amqp://a:***@queue/ pg://db/a?x=1&password=***&y=2"},
+		{"A=1", `"DSN=ann:a:b@tcp(db)/shop" mysql://ann:b@tcp(db)`, `"DSN=ann:***@tcp(db)/shop" mysql://ann:***@tcp(db)`},
+		{"A=1", "http://[::1]:80/a@b http://api:{port}/a@b", "http://[::1]:80/a@b http://api:{port}/a@b"},
 		{"A=1", "redis://:x@cache, amqp://a:b@c@queue/, http://api:80/a@b", "redis://:***@cache, amqp://a:***@queue/, http://api:80/a@b"},
 	} {
 		s := New("api db")
@@ -55,6 +62,18 @@ func TestMaskBytes(t *testing.T) {
 		if got := s.MaskBytes([]byte(header)); strings.Count(string(got), "*") < 16 {
 			t.Errorf("%s has become %s", header, got)
 		}
+	}
+}
+
+func TestAliasesStayDistinct(t *testing.T) {
+	s := New()
+	s.Add("A", "production")
+	s.Add("B", "staging99")
+	a := NewAliases(s.Mask)
+	got := fmt.Sprintln(a.Value("production"), a.Value("test"), a.Name("up_staging99"),
+		a.Labels(map[string]string{"a": "staging99", "production": "production"}))
+	if want := "*** test up_hidden map[a:***_2 hidden:***]\n"; got != want {
+		t.Errorf("got %swant %s", got, want)
 	}
 }
 

@@ -52,6 +52,10 @@ func (s *Service) addSecrets(to *secret.Set) {
 		if strings.HasPrefix(name, "-") && secret.IsName(name) && !strings.HasPrefix(value, "-") {
 			to.Add(name, strings.Trim(value, `"'`))
 		}
+		if given && strings.HasPrefix(name, "-") {
+			word = value
+		}
+		to.AddCredentials(strings.Trim(word, `"'`))
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/orrery-sim/orrery/internal/base/inventory"
+	"github.com/orrery-sim/orrery/internal/base/secret"
 )
 
 // programs holds the metrics that programs have served themselves.
@@ -100,6 +101,14 @@ func (p *programs) keys() []pageKey {
 	})
 }
 
+// Mask hides the secrets of the system in a text. The series keep them, so that rules see what Prometheus would.
+func (s *Scraper) Mask(text string) string {
+	if mask := s.run.Scenario.System.Mask; mask != nil {
+		return mask(text)
+	}
+	return text
+}
+
 // Problem returns an error about the first page of metrics that could not be read, or about an endpoint that never answered.
 func (s *Scraper) Problem() error {
 	if s.programs.problem == nil && s.programs.failure != nil && len(s.programs.series) == 0 {
@@ -108,11 +117,12 @@ func (s *Scraper) Problem() error {
 	return s.programs.problem
 }
 
-// Programs returns the series that programs have served, sorted by name. They have the label node.
+// Programs returns the series that programs have served, grouped by name and without secrets. They have the label node.
 func (s *Scraper) Programs() (list []Series) {
+	aliases := secret.NewAliases(s.Mask)
 	for _, key := range s.programs.keys() {
 		series := *s.programs.series[key]
-		series.Labels = maps.Clone(series.Labels)
+		series.Name, series.Labels = aliases.Name(series.Name), aliases.Labels(series.Labels)
 		series.Labels["node"] = key.node
 		list = append(list, series)
 	}
