@@ -44,7 +44,7 @@ func TestStoredProgram(t *testing.T) {
 	if testing.Short() {
 		t.Skip("building a program takes too long")
 	}
-	const compiler, hash = "go1.26.8", "40e0d7200560b01a" // another version compiles other code
+	const compiler, hash = "go1.26.8", "5c0625fabc71a768" // another version compiles other code
 	if r := report(t, "0.2/program.yaml"); r.Status != "violated" || runtime.Version() == compiler && r.Hash != hash {
 		t.Errorf("%s with hash %s, expected violated with %s", r.Status, r.Hash, hash)
 	}
