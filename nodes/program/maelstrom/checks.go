@@ -1,7 +1,6 @@
 package maelstrom
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -19,7 +18,7 @@ func violated(op checker.Operation, format string, args ...any) scenarios.Result
 
 // when returns the moment at which a node answered an operation.
 func when(op checker.Operation, format string, args ...any) scenarios.Earlier {
-	return scenarios.Earlier{At: time.Duration(op.Return), Event: op.ReturnEvent, Who: op.Key, Text: fmt.Sprintf(format, args...)}
+	return scenarios.Earlier{At: time.Duration(op.Return), Event: op.ReturnEvent, Who: op.Key}.Saying(format, args...)
 }
 
 var echoes = scenarios.Check{
