@@ -96,7 +96,7 @@ func (t *plantCount) result(idle string) scenarios.Planted {
 // Why a control has done nothing.
 var idleNotes = map[string]string{
 	lostWrite.Name: "no write came for which it could make up a valid confirmation",
-	runsTwice.Name: "no write succeeded and could be sent again",
+	runsTwice.Name: "no write succeeded both at first and when it was sent again",
 	staleRead.Name: "no read had an earlier answer that differed",
 }
 

@@ -61,6 +61,16 @@ settle: 100ms`,
 	mustContain(t, results[3].Statement, "It would not have noticed a request that runs twice. No check failed after ")
 }
 
+// The check ends the run before the repeat has its answer.
+func TestControlsSeeAnImmediateFailure(t *testing.T) {
+	c := puppetCase{
+		routes: `/pay => post http://bank/charges {"order": $body}`,
+		file:   "users: {buy: 'POST :80/pay {unique}'}\nstubs: {POST bank/charges: {at-most: 1, per: order}}",
+	}
+	checkControls(t, c.text(alone),
+		"lost-write POST :80/pay missed", "runs-twice POST :80/pay noticed calls", "stale-read does not apply", "no-sync no hit")
+}
+
 func TestControlsOfHTTP(t *testing.T) {
 	const file = `scenario: kv
 program: ../../docs/kv

@@ -128,7 +128,8 @@ func (t *trial) add(p scenarios.Planted, report *scenarios.Report, system *scena
 	t.runs++
 	t.candidates += p.Candidates
 	notices := func(c scenarios.Result) bool {
-		isLater := p.Hits+p.Harmless > 0 && cmp.Or(c.Event, report.Events) >= p.First
+		hasBegun := p.Hits+p.Harmless > 0 || p.First > 0 // a check can end the run before a repeat has its answer
+		isLater := hasBegun && cmp.Or(c.Event, report.Events) >= p.First
 		return c.Verdict == checker.Violated && judgesData(system, c.Check) && isLater
 	}
 	switch i := slices.IndexFunc(report.Checks, notices); {

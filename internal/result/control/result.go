@@ -58,7 +58,7 @@ func (t *trial) result(interrupted bool) Result {
 	case t.untested:
 		say(Unclear, "The runs with %s%s tested nothing.", t.Fault, at)
 	case t.harmless > 0:
-		say(Harmless, "There was nothing to notice in %s%s%s.", t.Fault, at, clause(": ", t.note))
+		say(Harmless, "No check noticed %s%s, but it should do no harm%s.", t.Fault, at, clause(": ", t.note))
 	default:
 		say(NoHit, "It could not plant %s%s, in %s: %s.", t.Fault, at, words.Count(t.runs, "run"), cmp.Or(t.note, "they tested nothing"))
 	}
