@@ -73,22 +73,39 @@ func (pr *proof) conclude(needed int, interrupted bool) {
 		seeds += " of " + r.Runs
 	}
 	pr.code = sim.Unknown.ExitCode()
+	unseen := pr.tooOftenUnseen(needed)
 	switch strict := pr.Strict(); {
 	case pr.Failed > 0:
 		pr.Statement, pr.code = fmt.Sprintf("Not fixed: %d of %d new seeds failed.", pr.Failed, pr.Done), worstCode(pr.Summary)
 	case strict != nil:
 		pr.Statement = "No proof: " + strings.TrimPrefix(strict.Error(), "--strict: ")
+	case unseen != nil:
+		pr.Statement = fmt.Sprintf("No proof: the check %s could not see everything in %d of %s, and all of those may have failed.",
+			unseen.Check, unseen.Unseen, record.Count(pr.Done, "run"))
 	case pr.Tested >= needed:
 		pr.Statement = fmt.Sprintf("With %s confidence, fewer than %s of %s fail.", pr.confidence, pr.below, seeds)
 		pr.Proved, pr.code = true, 0
 	case interrupted && pr.Tested > 0:
-		possible := -math.Expm1(math.Log1p(-pr.sure) / float64(pr.Tested))
 		pr.Statement = fmt.Sprintf("Interrupted. With %s confidence, fewer than %.1f%% of %s fail.",
-			pr.confidence, math.Ceil(1000*possible)/10, seeds)
+			pr.confidence, math.Ceil(1000*pr.bound(pr.Tested))/10, seeds)
 	default:
 		pr.Statement = fmt.Sprintf("No proof: %d of %s could have failed, and it needs %d.",
 			pr.Tested, record.Count(pr.Done, "run"), needed)
 	}
+}
+
+// bound returns the highest rate of failures that some passing runs leave possible.
+func (pr *proof) bound(runs int) float64 { return -math.Expm1(math.Log1p(-pr.sure) / float64(runs)) }
+
+// tooOftenUnseen returns a claim whose unseen runs alone exceed the bound, or nil. The code that blinds a check can be the
+// code that breaks it, so other runs cannot stand in for those.
+func (pr *proof) tooOftenUnseen(needed int) *scenarios.Claim {
+	for _, c := range pr.Claims {
+		if float64(c.Unseen) > pr.bound(needed)*float64(pr.Done) {
+			return &c
+		}
+	}
+	return nil
 }
 
 // write prints the runs, the statement, and what it covers.
@@ -146,6 +163,11 @@ func (pr *proof) scope(s *scenarios.Scenario, o scenarios.Options) [][]string {
 	for _, text := range slices.Sorted(maps.Keys(pr.Untested)) {
 		if pr.Untested[text] == pr.Tested {
 			blindSpots = append(blindSpots, text)
+		}
+	}
+	for _, c := range pr.Claims {
+		if c.Unseen > 0 {
+			blindSpots = append(blindSpots, fmt.Sprintf("%s could not see everything in %s", c.Name, record.Count(c.Unseen, "run")))
 		}
 	}
 	section("not shown", blindSpots)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/orrery-sim/orrery/scenarios"
 )
 
 func TestOnlyTestedRunsPass(t *testing.T) {
@@ -47,6 +49,21 @@ func TestOnlyTestedRunsPass(t *testing.T) {
 		code, out, errs := orrery(slices.Insert(strings.Fields(c.command), 1, path)...)
 		if code != c.code || !strings.Contains(out, c.want) {
 			t.Errorf("%s of\n%sends with %d, expected %d and %q:\n%s%s", c.command, c.file, code, c.code, c.want, out, errs)
+		}
+	}
+}
+
+// The code that blinds a check can be the code that breaks it.
+func TestUnseenRunsCountAgainstAProof(t *testing.T) {
+	for unseen, want := range map[int]string{
+		2: "With 95% confidence", 4: "No proof: the check enough could not see everything in 4 of 303 runs",
+	} {
+		claim := scenarios.Claim{Name: "enough", Check: "enough", Chances: 299, Runs: 299, Unseen: unseen}
+		pr := proof{below: "1%", confidence: "95%", sure: 0.95}
+		pr.Summary = &scenarios.Summary{Done: 299 + unseen, Tested: 299, Claims: []scenarios.Claim{claim}}
+		pr.conclude(299, false)
+		if !strings.HasPrefix(pr.Statement, want) {
+			t.Errorf("%d unseen runs give %q, expected %q", unseen, pr.Statement, want)
 		}
 	}
 }

@@ -21,6 +21,8 @@ type Claim struct {
 	Chances int    `json:"chances"`         // since the clients started, see [Run.Chances]
 	Runs    int    `json:"runs,omitempty"`  // in a sweep, those with a chance
 
+	Unseen int `json:"unseen,omitempty"` // runs in which the system may have broken it where the check could not look
+
 	// These are empty if the claim had a chance.
 	Reason string `json:"reason,omitempty"` // why it had none
 	Tried  bool   `json:"tried,omitempty"`  // clients tried in vain to test it, so the run is not ok
@@ -160,6 +162,7 @@ func (s *Summary) addClaims(r Seed) {
 		}
 		sum := &s.Claims[i]
 		sum.Chances += c.Chances
+		sum.Unseen += c.Unseen
 		sum.Runs += min(c.Chances, 1)
 		switch {
 		case sum.Chances > 0:

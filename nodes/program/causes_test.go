@@ -98,3 +98,14 @@ settle: 200ms`, nil)
 		}
 	}
 }
+
+// The log has a statement only after its end, which this run does not reach.
+func TestStoryNamesAnUnfinishedStatement(t *testing.T) {
+	needsServers(t)
+	c := puppetCase{
+		routes: "START => sql CREATE TABLE stock AS SELECT 3 AS n\n/ => sql UPDATE stock SET n = -1; COMMIT; UPDATE stock SET n = 1",
+		file:   "users: {buy: POST :80/}\nalways: {enough: SELECT * FROM stock WHERE n < 0}",
+	}
+	r := firstViolation(t, c.text(withDatabase), nil)
+	mustMatch(t, r.Story.String(), `api runs UPDATE stock SET n = -1; .* on db, which commits before it ends\.\n.*n=-1\.\n$`)
+}

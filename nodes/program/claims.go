@@ -17,8 +17,9 @@ import (
 func (d *deployment) evidence(r *scenarios.Run) scenarios.Evidence {
 	all := r.Cluster.State().(*state)
 	e := all.Evidence(r, d.destinationNames(all))
-	e.Claims = slices.Concat(d.stepClaims(r, all), d.operationClaims(r, all), d.serverClaims(r, all), d.stubClaims(r, all),
-		d.printClaims(r), e.Claims)
+	e.Claims = slices.Concat(d.stepClaims(r, all), d.operationClaims(r, all), d.serverClaims(r, all), d.replicaClaims(r, all),
+		d.stubClaims(r, all), d.printClaims(r), e.Claims)
+	e.BlindSpots = slices.Concat(e.BlindSpots, d.declinedSteps(r, all), d.reusedKeys(all))
 	e.Unknown = cmp.Or(e.Unknown, d.stoppedWorking(r, all))
 	return e
 }
@@ -49,7 +50,7 @@ const (
 	failed                 // there was an error, or no answer
 )
 
-// tallies are the tallies of a run, by *step, by *request, and by the name of a server.
+// tallies are the tallies of a run, by *step, by *request, by the name of a server, and by requestAt.
 type tallies map[any]*tally
 
 func (all tallies) of(subject any) *tally {
@@ -118,6 +119,21 @@ func (d *deployment) stepClaims(r *scenarios.Run, all *state) (list []scenarios.
 	return list
 }
 
+// declinedSteps names the steps that got only their other statuses after the faults. A sold-out shop does that, but so
+// does a broken one.
+func (d *deployment) declinedSteps(r *scenarios.Run, all *state) (list []string) {
+	const few = 2
+	for _, j := range d.users {
+		for i, s := range j.steps {
+			t := all.tallies.of(s)
+			if late := t.since(r.Scenario.Run); t.count(passed) > 0 && late.count(passed) == 0 && late.count(declined) > few {
+				list = append(list, fmt.Sprintf("%s never got the status %d after the faults", j.stepName(i), s.expect[0]))
+			}
+		}
+	}
+	return list
+}
+
 func (j *journey) stepName(i int) string {
 	return fmt.Sprintf("step %d of %s (%s)", i+1, j.name, j.steps[i].name())
 }
@@ -173,6 +189,9 @@ func (d *deployment) serverClaims(r *scenarios.Run, all *state) (list []scenario
 			c.Reason = fmt.Sprintf("it was asked %s, never with success, and last with %s", words.Times(len(t.tries)), t.last)
 			c.Tried = d.users != nil && len(t.since(recoveredBy(r.Scenario)).tries) > 2 && t.count(declined) == 0
 		}
+		if t.count(declined) > 0 {
+			c.Reason += "; a standby needs a fault that makes it take over"
+		}
 		list = append(list, c)
 	}
 	return list
@@ -197,6 +216,9 @@ func (d *deployment) stoppedWorking(r *scenarios.Run, all *state) string {
 	if d.users != nil { // with the field http, a server may refuse operations for as long as it does not lead
 		for _, name := range d.replicas(all) {
 			why = cmp.Or(why, describe(name, all.tallies.of(name)))
+		}
+		for _, x := range d.sharedRequests(all) {
+			why = cmp.Or(why, describe(x.name, all.tallies.of(x.requestAt)))
 		}
 	}
 	return why
@@ -243,6 +265,16 @@ func (d *deployment) stubClaims(r *scenarios.Run, all *state) (list []scenarios.
 			c.Check = stubCalls
 		}
 		list = append(list, c)
+	}
+	return list
+}
+
+// reusedKeys names the stubs that have taken a new call for a repeat.
+func (d *deployment) reusedKeys(all *state) (list []string) {
+	for _, x := range d.routes {
+		if all.stubs.hasReusedKey[x] {
+			list = append(list, x.claim()+" did not carry out some calls, because different calls had the same "+x.idempotencyKey)
+		}
 	}
 	return list
 }

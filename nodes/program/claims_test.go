@@ -82,6 +82,16 @@ func TestClaimsOfUsers(t *testing.T) {
 			buy + "\nchecks: [program]\nfaults: [at 400ms: restart n1]\nsettle: 1s", `unknown step 2 of buy \(POST :80/pay\) stopped working`},
 		{"printed only at the start", "START => print replayed\n/", "users: {a: GET :80/}\nprints: {sometimes: replayed, never: corrupt}",
 			`ok\nuntested: sometimes a line has "replayed": it was reached only before the clients started$`},
+		{"a line without an end", "/ => begin corrupt", "users: {a: GET :80/}\nprints: {never: corrupt}", `violated always no line has`},
+		{"a text for a truth", `/ => say 200 {"paid": "true"}`, "users: {a: [GET :80/, has: {paid: true}]}",
+			`violated expected: .* got "true"`},
+		{"a truth and a list", `/ => say 200 {"a": true, "b": "true", "c": [1.0]}`,
+			`users: {a: [GET :80/, has: {a: true, b: "true", c: "[1]"}]}`, `ok$`},
+		{"no ID", `/ => say 200 {"id": null}`, "users: {a: [POST :80/, save: {id: id}, 'GET :80/{id}']}",
+			`violated expected: .* value at id`},
+		{"no cursor", `/ => say 200 {"id": ""}`, "users: {a: [GET :80/, save: {id: id}, 'GET :80/?after={id}']}", `ok$`},
+		{"declined after a restart", "/buy => if restarted => say 409\n/pay => say 200 {\"price\": 9.9}",
+			buy + "\nfaults: [at 400ms: restart n1]", `ok\nnote: step 1 of buy .* never got the status 200 after the faults$`},
 		{"prints nothing", "/", "users: {a: GET :80/}\nprints: {never: corrupt}", `ok\nuntested: always no line .*: no server printed a line$`},
 	})
 }
@@ -96,6 +106,8 @@ func TestClaimsOfStubs(t *testing.T) {
 		{"retry with a query", `/pay => post http://bank/charges?try=1 {"order": $body} => post http://bank/charges?try=2 {"order": "$body"}`,
 			once, `violated calls: bank has carried out POST /charges with order \d+ 2 times`},
 		{"sound", "/pay" + charge, once, `ok$`},
+		{"one key for all orders", "/pay" + charge, users + "stubs: {POST bank/charges: {at-most: 1, per: order, idempotency-key: Key}}",
+			`ok\nnote: the stub POST bank/charges did not carry out some calls`},
 		{"order in the query", "/pay => post http://bank/charges?order=$body", once, `ok$`},
 		{"order in a form", "/pay => post http://bank/charges order=$body&sum=1", once, `ok$`},
 		{"without per", "/pay => post http://bank/charges?order=$body", users + "stubs: {POST bank/charges: {at-most: 1}}",
@@ -114,6 +126,7 @@ func TestEveryServerIsJudged(t *testing.T) {
 		replicas = "replicas: 2\nrestart: always\nfaults: [at 300ms: restart n2]\n"
 		get      = replicas + "http: {get: GET :80/, post: POST :80/}\n"
 		users    = replicas + "users: {look: [GET :80/, {tries: 5}]}\n"
+		two      = replicas + "users: {look: GET :80/look, pay: POST :80/pay}\n"
 
 		store    = "PUT / => put\nGET / => if new => say 404 => say 200 $value"
 		register = "replicas: 2\nhttp: {read: 'GET :80/{key}', write: 'PUT :80/{key} {value}'}\nworkload: {clients: 1, keys: 2}"
@@ -136,7 +149,29 @@ func TestEveryServerIsJudged(t *testing.T) {
 		{"errors for a client that has left", "/ => if n2 restarted => say 500", get,
 			`ok\nuntested: answers of n2 after the faults: it was asked`},
 		{"clients come back", "/", get, `ok$`},
-		{"standby", "/ => if n2 => say 503", users + "settle: 2s", `ok\nuntested: answers of n2 after the faults`},
+		{"standby", "/ => if n2 => say 503", users + "settle: 2s", `ok\nuntested: answers of n2 after the faults.* take over$`},
+		{"one step fails at one replica", "/look\n/pay => if n2 => say 500", two + "settle: 3s",
+			`unknown not tested: step 1 of pay \(POST :80/pay\) at n2: it was sent`},
+		{"one step stops at one replica", "/look\n/pay => if n2 restarted => say 500", two + "settle: 10s",
+			`unknown step 1 of pay \(POST :80/pay\) at n2 stopped working`},
+		{"posts fail at one replica", "GET /\nPOST / => if n2 => say 500", get, `ok\n.*untested: post \(POST :80/\) at n2`},
+		{"a follower declines posts", "GET /\nPOST / => if n2 => say 503", get + "workload: {reads: 0.8, every: 20ms}", `ok$`},
+	})
+}
+
+func TestServersWithoutClientsAreJudged(t *testing.T) {
+	const (
+		programs = "programs: {api: {program: ./testdata/puppet, args: [/]}, " +
+			"back: {program: ./testdata/puppet, restart: always 100ms, args: %s}}"
+		file = "front: api\nusers: {look: GET :80/}\nfaults: [at 400ms: restart back]\nsettle: 3s"
+	)
+	checkCases(t, programs, 0, []puppetCase{
+		{"sound", "/", file, `ok$`},
+		{"a job that repeats", "START => sleep 10ms => exit 0 done", file, `ok$`},
+		{"a worker gives up", "START => if restarted => exit 0 locked => sleep 1h", file,
+			`unknown back ran until a fault.* status 0: locked`},
+		{"a backend gives up", "START => if restarted => exit 0 locked\n/", file, `violated program: back still fails at each start`},
+		{"a backend hangs", "START => if restarted => sleep 1h\n/", file, `unknown back does not listen again`},
 	})
 }
 
@@ -175,6 +210,10 @@ func TestQueriesSeeEveryCommit(t *testing.T) {
 		{"two in a message", table + "/ => sql " + two, file, `violated enough: .* n=-7`},
 		{"without syncs", table + async + "/ => sql " + procedure, file,
 			`unknown .*untested: enough: some commits were not seen: with synchronous_commit off`},
+		{"two in a message without syncs", table + async + "/ => sql " + two, file,
+			`unknown .*untested: enough: some commits were not seen`},
+		{"the second without BEGIN", table + async + "/ => sql " + "UPDATE stock SET n = -1; COMMIT; UPDATE stock SET n = 1", file,
+			`unknown .*untested: enough: some commits were not seen`},
 		{"sound without syncs", table + async + "/ => sql UPDATE stock SET n = n + 1", file,
 			`ok\nnote: db runs with synchronous_commit off, whose harm may not show[^\n]*$`},
 		{"left out of checks", table + "/ => sql UPDATE stock SET n = n - 1", file + "checks: [progress]", `violated enough`},

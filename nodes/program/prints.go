@@ -45,8 +45,8 @@ func (p printed) claim() string {
 	return `a line has "` + p.text + `"`
 }
 
-// watch declares the assertion, and checks it with each line of a server.
-func (p printed) watch(w *sim.World) {
+// watch declares the assertion, and checks it with each line of a server. It returns the check for a line without an end.
+func (p printed) watch(w *sim.World) (unfinished func(n *sim.Node, text string)) {
 	var a *sim.Assertion
 	if p.never {
 		a = w.Always(p.claim())
@@ -58,4 +58,25 @@ func (p printed) watch(w *sim.World) {
 			a.Check(p.pattern.MatchString(line) != p.never, n.Name(), "printed:", line)
 		}
 	})
+	return func(n *sim.Node, text string) {
+		if p.pattern.MatchString(text) { // otherwise the rest of the line decides
+			a.Check(!p.never, n.Name(), "printed:", text)
+		}
+	}
+}
+
+// watchPrints declares the assertions of the field prints. It returns their check for a line without an end, or nil.
+func (d *deployment) watchPrints(w *sim.World) func(p *sim.Proc, text string) {
+	if len(d.prints) == 0 {
+		return nil
+	}
+	var checks []func(*sim.Node, string)
+	for _, p := range d.prints {
+		checks = append(checks, p.watch(w))
+	}
+	return func(p *sim.Proc, text string) {
+		for _, check := range checks {
+			check(p.Node(), text)
+		}
+	}
 }

@@ -76,6 +76,7 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	s.asked = s.choose(p, r.servers(s.all.Running))
 	status, body, err := r.send(p, &s.client, s.asked, r.values, timeout)
 	ofRequest, ofServer := s.all.tallies.of(r.request), s.all.tallies.of(s.asked)
+	ofBoth := s.all.tallies.of(requestAt{r.request, s.asked})
 	reads := op.Name == "read" || op.Name == "get"
 	if !reads && s.all.hasLastReads() { // only a read shows what a server has kept
 		ofServer = &tally{}
@@ -89,16 +90,23 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 		}
 		ofRequest.add(p, passed, "")
 		ofServer.add(p, passed, "")
+		ofBoth.add(p, passed, "")
 		return value, checker.OutcomeOK
 	case err == nil && lacks && (reads || op.Name == "dequeue"):
 		ofRequest.add(p, declined, statusText(status, body))
 		ofServer.add(p, passed, "")
+		ofBoth.add(p, declined, statusText(status, body))
 		return r.nothing(), checker.OutcomeOK
 	}
 	isRefused := errors.Is(err, ErrNotSent) || err == nil && slices.Contains(s.refused, status)
+	result := failed
+	if err == nil && (isRefused || status < 500 || status == unavailable) { // as a follower does with writes
+		result = declined
+	}
 	if err == nil {
 		err = exchange.StatusError{Status: status, Body: body}
 	}
+	ofBoth.add(p, result, exchange.Describe(err))
 	p.SetErr(err)
 	ofRequest.add(p, failed, exchange.Describe(err))
 	ofServer.add(p, failed, exchange.Describe(err))

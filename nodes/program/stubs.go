@@ -127,7 +127,7 @@ func (r *parser) readRoute(x *route, n *yaml.Node) {
 		}
 	}
 	if n := fields["at-most"]; n != nil && (n.Decode(&x.atMost) != nil || x.atMost < 1) {
-		r.fail(n, "at-most: expected a positive number")
+		r.fail(n, "at-most: expected a positive number. To forbid a call, give it no stub: the run then ends if its host has other stubs")
 	}
 	if n := fields["per"]; n != nil {
 		if x.per = r.text(n, "per", "a JSON path, such as order.id"); fields["at-most"] == nil {
@@ -144,6 +144,9 @@ type stubState struct {
 	hiddenBy map[*route]*route               // an earlier stub that has taken one of its calls
 	queries  map[stubKey]string              // by path: of the first call that has succeeded
 	unique   int
+
+	subjects     map[stubKey]string // by idempotency key: what its first call was about
+	hasReusedKey map[*route]bool    // a call about something else came with a known key
 }
 
 type stubKey struct {
@@ -156,6 +159,7 @@ func (d *deployment) placeStubs(c *scenarios.Cluster) *stubState {
 	s := &stubState{
 		calls: map[*route]int{}, done: map[stubKey][]scenarios.Earlier{}, answers: map[stubKey]stubAnswer{},
 		hiddenBy: map[*route]*route{}, queries: map[stubKey]string{},
+		subjects: map[stubKey]string{}, hasReusedKey: map[*route]bool{},
 	}
 	for i, first := range d.routes {
 		if slices.ContainsFunc(d.routes[:i], func(x *route) bool { return x.host == first.host }) {
@@ -226,7 +230,11 @@ func (s *stubState) call(p *sim.Proc, x *route, request *http.Request, body stri
 		p.Chance(x.claim())
 	}
 	if answer, repeats := s.answers[key]; repeats {
-		x.countSuccess(p)
+		if s.subjects[key] == x.subject(request, body) {
+			x.countSuccess(p)
+		} else {
+			s.hasReusedKey[x] = true
+		}
 		return answer
 	}
 	s.unique++
@@ -240,6 +248,7 @@ func (s *stubState) call(p *sim.Proc, x *route, request *http.Request, body stri
 	}
 	if key.text != "" {
 		s.answers[key] = answer
+		s.subjects[key] = x.subject(request, body)
 	}
 	x.countSuccess(p)
 	if x.atMost > 0 {
@@ -260,7 +269,7 @@ func (x *route) countSuccess(p *sim.Proc) {
 // can have another one.
 func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body string) {
 	what := request.Method + " " + (&url.URL{Path: request.URL.Path}).EscapedPath()
-	key := stubKey{x, what}
+	key := stubKey{x, x.subject(request, body)}
 	if x.per != "" {
 		value, found := x.perValue(request, body)
 		if !found {
@@ -268,7 +277,6 @@ func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body str
 			return
 		}
 		what += " with " + x.per + " " + textOf(value)
-		key.text += " " + canonical(asNumber(value))
 	}
 	if len(s.done[key]) == 0 {
 		s.queries[key] = request.URL.RawQuery
@@ -281,6 +289,16 @@ func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body str
 	if calls := s.done[key]; len(calls) > x.atMost {
 		p.Fail(stubCalls, "%s has carried out %s %d times, first at %s%s", x.host, clip(what), len(calls), calls[0], hint)
 	}
+}
+
+// subject returns the same text for all calls that at-most counts together.
+func (x *route) subject(request *http.Request, body string) string {
+	path := (&url.URL{Path: request.URL.Path}).EscapedPath()
+	if x.per == "" {
+		return path
+	}
+	value, _ := x.perValue(request, body) // [stubState.limit] ends the run if there is none
+	return path + " " + canonical(asNumber(value))
 }
 
 // perValue returns the value that the field per names: in a body with JSON, in the query, or in a body with a form.

@@ -111,9 +111,7 @@ func describe(file string, fields map[string]*yaml.Node) scenarios.Description {
 
 func (d *deployment) place(c *scenarios.Cluster) {
 	all := &state{deployment: d, tallies: tallies{}, clients: map[string]*client{}}
-	for _, p := range d.prints {
-		p.watch(c.World())
-	}
+	unfinished := d.watchPrints(c.World())
 	if !d.allowsPanics {
 		watchPanics(c.World())
 	}
@@ -121,7 +119,10 @@ func (d *deployment) place(c *scenarios.Cluster) {
 		all.Network = d.maelstrom.Start(c)
 	}
 	c.SetState(all)
-	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) { o.Network = all.Network })
+	all.Running = d.servers.Place(c, func(_ string, o *wasm.Options) {
+		o.Network = all.Network
+		o.Unfinished = unfinished
+	})
 	all.IsReady = func() bool { return all.ready }
 	all.stubs = d.placeStubs(c)
 	all.placeMonitor(c, d.scrapes)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/orrery-sim/orrery/checker"
@@ -32,6 +33,9 @@ type step struct {
 	save   []pair // placeholders and their JSON paths
 	tries  int
 	sleep  time.Duration // after the answer
+
+	keywords []string // the paths in has whose value is true, false or null without quotes
+	inPaths  []string // the placeholders in save that a later request has in its path
 }
 
 const expected = "expected" // the name of the check
@@ -96,7 +100,27 @@ func (r *parser) readSteps(n *yaml.Node) (steps []*step) {
 		r.readStep(last, fields)
 		r.checkVariables(item, last, known)
 	}
+	for i, s := range steps {
+		s.inPaths = slices.DeleteFunc(s.saved(), func(name string) bool {
+			return !slices.ContainsFunc(steps[i+1:], func(later *step) bool { return later.hasInPath(name) })
+		})
+	}
 	return steps
+}
+
+func (s *step) hasInPath(placeholder string) bool {
+	path, _, _ := strings.Cut(s.target, "?")
+	return strings.Contains(path, "{"+placeholder+"}")
+}
+
+// keywordsIn returns the names in a mapping whose values YAML reads as true, false or null.
+func keywordsIn(n *yaml.Node) (names []string) {
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		if value := n.Content[i+1]; value.Value != "" && (value.Tag == "!!bool" || value.Tag == "!!null") {
+			names = append(names, n.Content[i].Value)
+		}
+	}
+	return names
 }
 
 func (s *step) saved() (names []string) {
@@ -120,7 +144,8 @@ func (r *parser) readStep(s *step, fields map[string]*yaml.Node) {
 		}
 	}
 	if n := fields["has"]; n != nil {
-		s.has = append(s.has, r.pairs(n, "has", `{state: paid, id: "{order}"}`)...)
+		s.has = append(s.has, r.pairs(n, "has", `{state: paid, id: "{order}", sizes: "[1, 2]"}`)...)
+		s.keywords = append(s.keywords, keywordsIn(n)...)
 	}
 	if n := fields["save"]; n != nil {
 		s.save = append(s.save, r.pairs(n, "save", "{order: items.0.id}")...)
@@ -220,10 +245,12 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 		u.asked = sim.Pick(p.Rand("users"), s.servers(u.all.Running))
 		if status, body, err = u.send(p, s, values, try, timeout); err != nil {
 			u.all.tallies.of(u.asked).add(p, failed, err.Error())
+			u.all.tallies.of(requestAt{s.request, u.asked}).add(p, failed, err.Error())
 			continue
 		}
 		temporary := status >= 500 || status == 408 || status == 429
 		u.all.tallies.of(u.asked).add(p, s.serverResult(status), statusText(status, body))
+		u.all.tallies.of(requestAt{s.request, u.asked}).add(p, s.serverResult(status), statusText(status, body))
 		if status/100 == 2 || slices.Contains(s.expect, status) || s.isJudged() && !temporary {
 			return status, body, nil
 		}
@@ -257,7 +284,8 @@ func (s *step) judge(status int, body string, values map[string]string) *exchang
 	for _, p := range s.has {
 		want, path := fill(p.value, values, verbatim), fillPath(p.name, values)
 		part, found := lookUp(body, path)
-		if found && equals(part, want) {
+		isMistyped := part.Type == gjson.String && slices.Contains(s.keywords, p.name) // the text "false" is true in JavaScript
+		if found && equals(part, want) && !isMistyped {
 			continue
 		}
 		wrong := &exchange.Wrong{Expected: fmt.Sprintf("%s at %s", want, path), Path: path, Wanted: want}
@@ -268,7 +296,8 @@ func (s *step) judge(status int, body string, values map[string]string) *exchang
 	}
 	for _, p := range s.save {
 		part, found := lookUp(body, fillPath(p.value, values))
-		if !found {
+		isEmpty := part.Type == gjson.Null || textOf(part) == ""
+		if !found || isEmpty && slices.Contains(s.inPaths, p.name) { // the later request would go to another resource
 			return &exchange.Wrong{Expected: "JSON with a value at " + p.value}
 		}
 		values[p.name] = textOf(part)

@@ -17,7 +17,8 @@ func (t *telling) row(c *scenarios.Result) bool {
 	end, sources := cmp.Or(c.Event, t.run.Events()), rows[0].Sources
 	all := slices.DeleteFunc(t.executedUntil(end), func(s *executed) bool { return s.server != rows[0].Server })
 	changes := t.changesOf(all, rows[0], end)
-	if len(changes) == 0 {
+	during := rows[0].During
+	if len(changes) == 0 && during.Text == "" {
 		return false
 	}
 	t.end = end
@@ -37,7 +38,14 @@ func (t *telling) row(c *scenarios.Result) bool {
 		t.say(weights[s], s.event, []string{s.client, s.server}, "%s%s runs %s%s on %s%s%s.",
 			s.client, another(told, i), s.Text, again(told, i), s.server, s.gets(), serves)
 	}
+	if during.Text != "" {
+		t.say(100, end, []string{during.Client, rows[0].Server}, "%s runs %s on %s, which commits before it ends.",
+			during.Client, during.Text, rows[0].Server)
+	}
 	t.say(100, end, c.Nodes, "%s.", c.Reason)
+	if len(changes) == 0 {
+		return true
+	}
 	last, first := changes[len(changes)-1], changes[max(len(changes)-2, 0)]
 	t.causes(first.transaction, last.client, last.server, first.client)
 	return true

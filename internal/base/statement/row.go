@@ -13,7 +13,12 @@ type Row struct {
 	Server  string
 	Since   uint64   // the event at which the query first returned it
 	Sources []Source // none if they are unknown
+
+	During Unfinished // the statement in whose middle it was committed
 }
+
+// Unfinished is a statement that has no answer yet. Without a text, there is none.
+type Unfinished struct{ Client, Text string }
 
 // String renders "id=7, stock=-1", with the beginnings of long values.
 func (r Row) String() string {

@@ -112,6 +112,7 @@ func ended(snapshot string) int {
 // askAll reports whether no query had to give way. Unseen says why commits before the snapshot were not seen, or is "".
 func (r *Running) askAll(p *sim.Proc, session *installed.Session, server, snapshot, unseen string) (complete bool) {
 	complete = true
+	during := session.Unfinished() // a query can wait, and then clients have further turns
 	for _, a := range r.audits {
 		if a.Server != server {
 			continue
@@ -134,6 +135,7 @@ func (r *Running) askAll(p *sim.Proc, session *installed.Session, server, snapsh
 			a.gaveWay = snapshot
 		}
 		if isDue && a.broken != "" {
+			a.row.During = during
 			a.fail(p, session)
 		}
 	}
@@ -241,6 +243,8 @@ func (a *audit) askFinally(p *sim.Proc, in *installed.Instance) {
 	}
 }
 
+const notSeen = "some commits were not seen"
+
 func (r *Running) verdict(p *Promise) scenarios.Result {
 	a := r.audits[slices.IndexFunc(r.audits, func(a *audit) bool { return a.Promise == p })]
 	switch {
@@ -254,8 +258,7 @@ func (r *Running) verdict(p *Promise) scenarios.Result {
 		res.Event, res.Nodes = a.event, []string{p.Server}
 		return res
 	case a.unseen != "":
-		const why = "some commits were not seen"
-		return scenarios.Result{Verdict: checker.NotTested, Reason: why + ": " + a.unseen, Chances: new(0), Evidence: why}
+		return scenarios.Result{Verdict: checker.NotTested, Reason: notSeen + ": " + a.unseen, Chances: new(0), Evidence: notSeen}
 	}
 	return scenarios.Result{Verdict: checker.OK}
 }

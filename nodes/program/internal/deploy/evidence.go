@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/orrery-sim/orrery/checker"
 	"github.com/orrery-sim/orrery/faults"
 	"github.com/orrery-sim/orrery/scenarios"
 )
@@ -20,6 +21,9 @@ func (r *Running) Evidence(run *scenarios.Run, serving []string) (e scenarios.Ev
 	for _, a := range r.audits {
 		if a.unseen != "" {
 			e.BlindSpots = append(e.BlindSpots, a.Check+" did not see every commit: "+a.unseen)
+		}
+		if res := r.verdict(a.Promise); res.Verdict == checker.NotTested {
+			e.Claims = append(e.Claims, scenarios.Claim{Name: a.Check, Check: a.Check, Reason: res.Reason, Unseen: 1})
 		}
 		for _, table := range slices.Sorted(maps.Keys(a.hasRows)) {
 			if !a.hasRows[table] && run.Chances(a.Check) > 0 && isComplete(run) {

@@ -23,7 +23,7 @@ type start struct {
 	listened bool
 }
 
-// hasFailed reports whether a start has ended badly. A server that clients need also fails if it ends before it listens.
+// hasFailed reports whether a start has ended badly. A server that others need also fails if it ends before it listens.
 func (x start) hasFailed(serves bool) bool {
 	return x.exited && (x.status != 0 || serves && !x.listened)
 }
@@ -59,7 +59,7 @@ func (s *server) failsAtEachStart(run *scenarios.Run, serves bool) bool {
 	failures := 0
 	var longest time.Duration
 	for _, x := range slices.Backward(starts) {
-		if !x.hasFailed(serves) {
+		if !x.hasFailed(serves || s.listenedBefore) {
 			break
 		}
 		failures++
@@ -72,6 +72,28 @@ func (s *server) failsAtEachStart(run *scenarios.Run, serves bool) bool {
 	// A program that has outlived all failed ones by far has got past their cause.
 	last := starts[len(starts)-1]
 	return last.began >= healed && last.ended >= healed+settle/2 && age <= 2*longest
+}
+
+// hasGivenUp reports whether a worker that never ended by itself now does so at each start, with the status 0.
+// A job that its restart policy repeats has ended before the faults too, or takes about as long each time.
+func (s *server) hasGivenUp(healed, now time.Duration) bool {
+	const fewest, muchShorter = 3, 10
+	first := slices.IndexFunc(s.starts, func(x start) bool { return x.exited })
+	if first < 1 {
+		return false
+	}
+	lived, late := s.starts[1].began-s.starts[0].began, 0
+	for i, x := range s.starts[first:] {
+		switch isLast := first+i == len(s.starts)-1; {
+		case !x.exited && isLast && now-x.began < lived/muchShorter:
+		case !x.exited && x.began < healed && !isLast: // a fault has ended it
+		case !x.exited || x.status != 0 || x.listened || x.ended-x.began >= lived/muchShorter:
+			return false
+		case x.began >= healed:
+			late++
+		}
+	}
+	return late >= fewest
 }
 
 // JudgeServers returns the verdict on crash loops at the end of a run. Clients need the servers in serving.
@@ -131,6 +153,8 @@ func (r *Running) whyDown(run *scenarios.Run, name string, serves bool) (why str
 	}
 	last := s.starts[len(s.starts)-1]
 	switch age := run.World.Now() - last.began; {
+	case s.hasGivenUp(healed, run.World.Now()):
+		return name + " ran until a fault, and now ends at once after each start. It " + s.describeExits(), true
 	case last.exited && last.status == 0 && !serves: // a job
 	case last.exited && last.status == 0 && last.listened && r.kindOf(name).RestartOnSuccess: // it renews itself
 	case last.exited && last.status == 0 && !r.kindOf(name).RestartOnSuccess:
@@ -139,7 +163,7 @@ func (r *Running) whyDown(run *scenarios.Run, name string, serves bool) (why str
 		return name + " is down at the end, and its only start after the faults has failed. It " + s.describeExits() + advice, true
 	case last.exited:
 		return name + " is down at the end, so its recovery was not seen", false
-	case serves && !s.process.Listens() && age >= max(settle/2, slowestUp):
+	case (serves && !s.process.Listens() || s.isRestarting()) && age >= max(settle/2, slowestUp):
 		return fmt.Sprintf("%s does not listen again, %v after its last start%s%s",
 			name, age.Round(time.Second), s.process.LastLines(), advice), true
 	}

@@ -35,6 +35,8 @@ type bridge struct {
 	changes  int      // the number of turns in which a client may have committed
 	batches  int      // those of them in which it may have committed several times
 	last     []string // lines that the server has printed
+
+	unfinished statement.Unfinished // in the last turn that may have committed
 }
 
 // link joins a socket of the server to a simulated connection, or to a [Session].

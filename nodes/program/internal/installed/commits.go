@@ -22,16 +22,29 @@ const (
 // procedure matches the statements that can commit in their middle, also after a comment.
 var procedure = regexp.MustCompile(`(?i)(?:^|[;/]|^--.*\s)\s*(?:call|do)\b`)
 
+// earlyCommit matches a message that goes on after a commit.
+var earlyCommit = regexp.MustCompile(`(?i)(?:^|;)\s*(?:commit|end)\b[^;]*;\s*\S`)
+
+// hasSeveralCommits reports whether an answer shows more than one commit. The last one of a message needs no COMMIT.
+func hasSeveralCommits(answer []byte) bool {
+	commits := bytes.Count(answer, []byte(committed))
+	if bytes.HasSuffix(answer, []byte(idle)) && !bytes.HasSuffix(answer, []byte(committed+idle)) {
+		commits++
+	}
+	return commits > 1
+}
+
 // noteAnswer notes that a client has got an answer.
 func (b *bridge) noteAnswer(l *link, data []byte, done []statement.Statement) {
 	l.silent = 0
 	if l.decoder.Running() != "" { // such as after a notice: the next turn can already show a commit
 		l.silent = 1
 	}
+	b.unfinished = l.unfinished()
 	if !bytes.HasSuffix(data, []byte(inTransaction)) || bytes.Contains(data, []byte(committed)) || bytes.Contains(data, []byte(idle)) {
 		b.changes++
 	}
-	if b.skipsSyncs() != "" && (len(done) > 1 || len(done) == 1 && procedure.MatchString(done[0].Text)) {
+	if b.skipsSyncs() != "" && (len(done) > 1 || hasSeveralCommits(data) || len(done) == 1 && procedure.MatchString(done[0].Text)) {
 		b.batches++
 	}
 }
@@ -46,11 +59,19 @@ func (b *bridge) noteSilence(l *link) {
 	skips := b.skipsSyncs() != ""
 	if l.silent > 1 || skips {
 		b.changes++
+		b.unfinished = l.unfinished()
 	}
-	if skips && procedure.MatchString(running) {
+	if skips && (procedure.MatchString(running) || earlyCommit.MatchString(running)) {
 		b.batches++
 	}
 }
+
+func (l *link) unfinished() statement.Unfinished {
+	return statement.Unfinished{Client: l.conn.Peer(), Text: l.decoder.Running()}
+}
+
+// Unfinished returns the statement that has made the last commit, if it still runs. The log has it only after its end.
+func (s *Session) Unfinished() statement.Unfinished { return s.bridge.unfinished }
 
 // AwaitChange blocks until a client may have committed since the last call. It returns before the next turn, so the caller
 // sees the state that the commit has left. If one turn may have had several commits, it returns the setting that allows that.

@@ -181,6 +181,11 @@ func (o *output) write(g *guest, b []byte) (int, errno) {
 		}
 		o.print(g)
 	}
+	isLog := o == g.stderr || g.node == nil && g.receive == nil
+	if len(o.line) > 0 && isLog && g.options.Unfinished != nil {
+		const before = 1024 // bytes; a line can grow without end, as with a bar of progress
+		g.options.Unfinished(g.p, strings.ToValidUTF8(string(o.line[max(len(o.line)-len(b)-before, 0):]), "\uFFFD"))
+	}
 	return len(b), 0
 }
 

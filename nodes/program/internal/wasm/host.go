@@ -149,6 +149,8 @@ type Options struct {
 
 	Printed func(p *sim.Proc, line string) // called after each line of the log, or nil
 
+	Unfinished func(p *sim.Proc, end string) // called after each write that leaves a line of the log without its end, or nil
+
 	// Loaded is called before each start, or nil. The memory can be read until the call of ended, which also follows a crash.
 	Loaded func(memory func() []byte) (ended func())
 	// Listening is called before the program opens a TCP port for other nodes, or nil.

@@ -85,6 +85,8 @@ func perform(steps []string, key, body string) (status int, text string) {
 			values.Store(key, body)
 		case "print":
 			log.Print(rest)
+		case "begin": // a line
+			fmt.Print(rest)
 		case "exit":
 			log.Print(second)
 			status, _ = strconv.Atoi(first)
@@ -93,10 +95,7 @@ func perform(steps []string, key, body string) (status int, text string) {
 			d, _ := time.ParseDuration(rest)
 			time.Sleep(d)
 		case "post":
-			var answer *http.Response
-			if answer, err = http.Post(first, "", strings.NewReader(second)); err == nil {
-				err = answer.Body.Close()
-			}
+			err = post(first, second)
 		case "sql":
 			err = query(rest)
 		default:
@@ -107,6 +106,20 @@ func perform(steps []string, key, body string) (status int, text string) {
 		}
 	}
 	return http.StatusOK, ""
+}
+
+// post sends a request whose header Key is always the same.
+func post(url, body string) error {
+	request, err := http.NewRequest(http.MethodPost, url, strings.NewReader(body))
+	if err != nil {
+		return err
+	}
+	request.Header.Set("Key", "same")
+	answer, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return err
+	}
+	return answer.Body.Close()
 }
 
 // query sends statements to PostgreSQL in one message, on a new connection.
