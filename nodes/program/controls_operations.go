@@ -53,7 +53,8 @@ func isRead(op workload.Op) bool {
 func (o *operationPlant) counts() bool { return o.kind == "g-counter" || o.kind == "pn-counter" }
 
 func (o *operationPlant) isWrite(op workload.Op) bool {
-	return !isRead(op) && !(o.counts() && op.Input == checker.Int(0))
+	addsNothing := o.counts() && op.Input == checker.Int(0)
+	return !isRead(op) && !addsNothing
 }
 
 // isIdempotent reports whether a write has the same effect if it runs twice in a row.
@@ -117,7 +118,8 @@ func (o *operationPlant) confirmation(p *sim.Proc, s workload.Session, op worklo
 // repeat sends some writes again after they have succeeded. The client gets the first answer.
 func (o *operationPlant) repeat(p *sim.Proc, s workload.Session, op workload.Op, timeout time.Duration) (checker.Value, checker.Outcome) {
 	answer, outcome := s.Do(p, op, timeout)
-	if outcome != checker.OutcomeOK || !o.isWrite(op) || !o.draws(p) {
+	isRefused := answer == checker.Bool(false) // such as a lock that is taken: a repeat would be its first effect
+	if outcome != checker.OutcomeOK || isRefused || !o.isWrite(op) || !o.draws(p) {
 		return answer, outcome
 	}
 	o.begin(p)
