@@ -4,6 +4,9 @@ linters:
   default: standard # errcheck, govet, ineffassign, staticcheck, unused
   enable: [errorlint, lll, nolintlint, unconvert]
   settings:
+    errcheck:
+      exclude-functions:
+        - (*github.com/orrery-sim/orrery/faults.parser).fail # it has recorded the error, and returns it only for a hint
     lll:
       line-length: 140
     nolintlint:

@@ -51,11 +51,18 @@ func (p *Plan) Foresee(f Fault) {
 			}
 			p.world.Observe(p.mail)
 		}
-		if m := p.mail; a.hasMessage() {
-			m.named[a.Message] = m.named[a.Message]
+		if a.hasMessage() {
+			expect(p.mail.named, a.Message)
 		} else if len(a.Amounts) > 0 {
-			m.numbered[a.event()] = m.numbered[a.event()]
+			expect(p.mail.numbered, a.event())
 		}
+	}
+}
+
+// expect adds an empty entry for a message, unless it has one already.
+func expect[K comparable](messages map[K]Sent, key K) {
+	if _, known := messages[key]; !known {
+		messages[key] = Sent{}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
 
 	"github.com/orrery-sim/orrery/internal/base/secret"
@@ -55,8 +56,9 @@ func (e *evaluation) hideSeries() {
 	for _, name := range slices.Sorted(maps.Keys(e.store.names)) {
 		alias := e.aliases.Name(name)
 		for _, s := range e.store.names[name] {
-			others := labels.FromMap(e.aliases.Labels(s.labels.DropMetricName().Map()))
-			s.labels = labels.NewBuilder(others).Set(labels.MetricName, alias).Labels()
+			others := s.labels.Map()
+			delete(others, model.MetricNameLabel)
+			s.labels = labels.NewBuilder(labels.FromMap(e.aliases.Labels(others))).Set(model.MetricNameLabel, alias).Labels()
 		}
 		hidden[alias] = e.store.names[name]
 	}

@@ -32,10 +32,10 @@ var tokenForm = regexp.MustCompile(`'(?:[^']|'')*'?|"[^"]*"?|-?\d+(?:\.\d+)?\b|[
 
 func tokens(text string) (list []token) {
 	for _, t := range tokenForm.FindAllString(text, -1) {
-		switch {
-		case t[0] == '\'':
+		switch t[0] {
+		case '\'':
 			list = append(list, token{strings.ReplaceAll(strings.TrimSuffix(t[1:], "'"), "''", "'"), true})
-		case t[0] == '"':
+		case '"':
 			list = append(list, token{text: strings.Trim(t, `"`)})
 		default:
 			list = append(list, token{strings.ToLower(t), number.MatchString(t)})
