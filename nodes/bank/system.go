@@ -38,7 +38,7 @@ var System = &scenarios.System{
 	},
 	Mutants: kit.Mutants[mutants](),
 	Commands: []scenarios.Command{
-		{Name: "promote", Help: "a standby, dr1 for bank b1, takes over for good", Run: promoteSite},
+		{Name: "promote", Help: "makes a standby replace its bank permanently; the standby of b1 is dr1", Run: promoteSite},
 	},
 	Worlds:    worlds,
 	Picture:   shapes,
@@ -56,7 +56,7 @@ type settings struct {
 	Distance  time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"network latency between a bank and its standby"`
 	Overdraft int           `default:"200" draw:"100 200" min:"0" help:"how much a customer can owe the bank; all accounts start at 0"`
 	Expiry    time.Duration `default:"2s" draw:"300ms 2s" min:"10ms" help:"how long money is reserved for a payment to another bank"`
-	Patience  time.Duration `default:"500ms" draw:"100ms 500ms" min:"10ms" help:"how long a bank waits before it asks the payer's bank how a payment has ended"`
+	Patience  time.Duration `default:"500ms" draw:"100ms 500ms" min:"10ms" help:"how long the payee's bank waits before it asks the payer's bank about a pending payment"`
 	Work      time.Duration `default:"20us" min:"0s" help:"CPU time of a bank per request"`
 	Fsync     time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout   time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long customers and banks wait for an answer before they ask again"`

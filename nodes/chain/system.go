@@ -21,7 +21,7 @@ var System = &scenarios.System{
 	Doc:   scenarios.DocText(files),
 	Nodes: 8,
 	Knobs: kit.Knobs[settings](),
-	Kinds: []workload.Kind{{Name: "purchases", Help: "customers pay shops, each time with another coin, and shops look at their balance", Next: func(c *workload.Client) workload.Op {
+	Kinds: []workload.Kind{{Name: "purchases", Help: "customers pay shops with a different coin each time; shops read their balance", Next: func(c *workload.Client) workload.Op {
 		if c.Reads() {
 			return workload.Op{Name: "balance", Key: c.Key()}
 		}
@@ -50,16 +50,16 @@ var System = &scenarios.System{
 type settings struct {
 	Interval      time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"mean time between two blocks; 10 minutes in Bitcoin"`
 	Confirmations int           `default:"3" draw:"1 3 6" min:"1" help:"number of blocks that confirm a payment, including its own block"`
-	Verify        time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"CPU time of a node to verify a block, before it tells others"`
+	Verify        time.Duration `default:"5ms" draw:"1ms 5ms 20ms" min:"0s" help:"CPU time that a node needs to verify a block before relaying it"`
 	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout       time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long customers wait for the answer of a node"`
-	Attacker      float64       `default:"0.0" min:"0" max:"0.9" help:"share of the computing power that belongs to an attacker, who takes coins back"`
+	Attacker      float64       `default:"0.0" min:"0" max:"0.9" help:"share of the mining power held by an attacker who tries to spend coins twice"`
 }
 
 // mutants break the rules.
 type mutants struct {
-	Forgetful bool `breaks:"L1: a node that changes to a longer chain forgets the payments that only the old one had" scenario:"fork" check:"final" seeds:"20"`
-	Stubborn  bool `breaks:"L2: a node does not change to another chain, even if that is longer" scenario:"fork" check:"agreement" seeds:"5"`
+	Forgetful bool `breaks:"L1: a node that switches to a longer chain loses the payments that were only in its old chain" scenario:"fork" check:"final" seeds:"20"`
+	Stubborn  bool `breaks:"L2: a node does not switch to a longer chain" scenario:"fork" check:"agreement" seeds:"5"`
 }
 
 // counts become the measures of a run.

@@ -52,7 +52,7 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Phases      int           `default:"2" draw:"2 3 3 3" min:"2" max:"3" help:"two-phase commit, or three-phase commit"`
-	Cooperative bool          `default:"false" draw:"false true" help:"with two phases: while the coordinator is silent, a participant asks the others for the decision"`
+	Cooperative bool          `default:"false" draw:"false true" help:"with phases=2: while the coordinator is silent, a participant asks the others for the decision"`
 	Patience    time.Duration `default:"1s" draw:"50ms 300ms 1s" min:"10ms" help:"silence after which a participant considers the coordinator dead"`
 	LockWait    time.Duration `default:"100ms" draw:"20ms 100ms" min:"1ms" help:"how long a transaction waits for a lock before it is aborted"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
@@ -64,7 +64,7 @@ type settings struct {
 type mutants struct {
 	AbortsAlone      bool `breaks:"C1: a participant that has voted yes aborts when the coordinator is silent" scenario:"partitions" check:"atomic" seeds:"20"`
 	TellsEarly       bool `breaks:"C1: the coordinator announces the decision before it is on the disk" scenario:"crashes" check:"atomic" seeds:"50"`
-	SkipsTermination bool `breaks:"C1: with three phases, each participant decides alone from those that answer, even after its own restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3" storm:"storm-crashes"`
+	SkipsTermination bool `breaks:"C1: with phases=3, a participant skips the termination protocol and decides alone from its peers' answers, even after a restart" scenario:"total-failure" check:"atomic" seeds:"20" knobs:"phases=3" storm:"storm-crashes"`
 	ForgetsLocks     bool `breaks:"C2: a restarted participant does not lock the keys of its prepared transactions again" scenario:"crashes" check:"isolated" seeds:"10"`
 	AbortsUndecided  bool `breaks:"C1: recovery treats a transaction as aborted while its coordinator still collects votes" scenario:"storm" check:"atomic" seeds:"20"`
 	ForgetsVote      bool `breaks:"C2: a restarted participant forgets that it has voted yes, and drops the writes of a committed transaction" scenario:"storm" check:"isolated" seeds:"20"`

@@ -58,13 +58,13 @@ var System = &scenarios.System{
 type settings struct {
 	Devices   int           `default:"3000" draw:"30 100" min:"1" help:"number of devices; they start at the same moment"`
 	Backoff   string        `default:"full-jitter" draw:"fixed exponential full-jitter" choices:"fixed exponential full-jitter" help:"pauses of a device between its attempts to connect"`
-	Base      time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"the first pause; with full jitter, its maximum"`
-	Cap       time.Duration `default:"10s" draw:"1s 2s" min:"1ms" help:"the longest pause"`
+	Base      time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"first backoff pause; with backoff=full-jitter, its upper limit"`
+	Cap       time.Duration `default:"10s" draw:"1s 2s" min:"1ms" help:"longest backoff pause"`
 	Queue     int           `default:"100" draw:"0 10 100" min:"0" help:"number of devices that can wait at a gateway; 0 means no limit"`
 	Handshake time.Duration `default:"5ms" min:"0s" help:"CPU time of a gateway per new session"`
-	Refusal   time.Duration `default:"100us" min:"0s" help:"CPU time of a gateway per device that it refuses"`
+	Refusal   time.Duration `default:"100us" min:"0s" help:"CPU time of a gateway to refuse a device"`
 	Timeout   time.Duration `default:"1s" draw:"300ms 1s" min:"10ms" help:"how long devices and customers wait for an answer"`
-	Lease     time.Duration `default:"0s" draw:"0s 0s 5s" min:"0s" help:"how long a session lasts; devices renew it earlier; 0s: as long as the connection"`
+	Lease     time.Duration `default:"0s" draw:"0s 0s 5s" min:"0s" help:"how long a session lasts unless the device renews it; 0s: a session lasts as long as its connection"`
 	KeepAlive time.Duration `default:"5s" draw:"1s 2s" min:"100ms" help:"silence after which devices give up the connection to a gateway"`
 }
 

@@ -52,10 +52,10 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Guard     string        `default:"apply" choices:"apply start" help:"when an enactor checks that its plan is newer than the record: as it applies the plan, or only at its start"`
-	PlanEvery time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"time between two plans, and between two polls of an enactor"`
+	Guard     string        `default:"apply" choices:"apply start" help:"when an enactor (a server that applies DNS plans) checks that its plan is newer than the record: on applying the plan, or only on starting work"`
+	PlanEvery time.Duration `default:"1s" draw:"200ms 1s" min:"1ms" help:"time between two new plans; enactors poll at the same interval"`
 	Work      time.Duration `default:"500ms" draw:"20ms 100ms 500ms" min:"0s" help:"CPU time of an enactor per plan"`
-	Keep      uint64        `default:"5" draw:"0 1 5" min:"0" help:"number of older plans that an enactor does not delete"`
+	Keep      uint64        `default:"5" draw:"0 1 5" min:"0" help:"number of older plans that an enactor keeps when it cleans up"`
 }
 
 // mutants break the rules.

@@ -63,17 +63,17 @@ type settings struct {
 	Every    time.Duration `default:"1s" draw:"200ms 500ms" min:"10ms" help:"time between two readings, and between two reports"`
 	Buffer   int           `default:"10000" draw:"3 10000" min:"1" help:"number of readings that a site can keep"`
 	Batch    int           `default:"100" draw:"5 100" min:"1" help:"number of readings in a report"`
-	Takeover time.Duration `default:"5m40s" draw:"0s 1s 1s 3s" min:"0s" help:"silence of a site after which the cloud controls its valve; 0s: never"`
+	Takeover time.Duration `default:"5m40s" draw:"0s 1s 1s 3s" min:"0s" help:"how long a site can be silent before the cloud takes over the site's valve; 0s: never"`
 	Timeout  time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long nodes and operators wait for an answer"`
 }
 
 // mutants break the rules.
 type mutants struct {
-	ClosesGap     bool `breaks:"E1: when a full buffer drops a reading, the later ones get its number, so the cloud sees no gap" scenario:"full-buffer" check:"readings" seeds:"2"`
-	StampsArrival bool `breaks:"E1: a reading gets the time when the cloud receives it" scenario:"cut-off" check:"readings" seeds:"2"`
-	StoresAgain   bool `breaks:"E1: the cloud stores a reading again if its answer was lost" scenario:"storm" check:"readings" seeds:"10"`
+	ClosesGap     bool `breaks:"E1: when a full buffer drops a reading, the site renumbers the later readings, so the cloud sees no gap" scenario:"full-buffer" check:"readings" seeds:"2"`
+	StampsArrival bool `breaks:"E1: the cloud stamps a reading with its arrival time" scenario:"cut-off" check:"readings" seeds:"2"`
+	StoresAgain   bool `breaks:"E1: the cloud stores a reading twice if the reply to the site was lost" scenario:"storm" check:"readings" seeds:"10"`
 	NotFenced     bool `breaks:"E2: a valve obeys a site that was replaced" scenario:"replaced" check:"one-controller" seeds:"2"`
-	CloudWins     bool `breaks:"E3: the cloud overwrites what operators have changed at a site that was cut off" scenario:"cut-off" check:"agree" seeds:"10"`
+	CloudWins     bool `breaks:"E3: the cloud overwrites changes that operators made at a site while the site was cut off" scenario:"cut-off" check:"agree" seeds:"10"`
 }
 
 // counts become the measures of a run.

@@ -54,16 +54,16 @@ var System = &scenarios.System{
 // settings are the knobs. The times are those of Ceph divided by 20.
 type settings struct {
 	Data     int           `default:"1" draw:"1 1 2" min:"1" max:"32" help:"chunks of data of a file; with 1, its disks have copies"`
-	Parity   int           `default:"2" min:"0" max:"32" help:"number of extra chunks or copies; as many disks can be lost"`
-	Spare    int           `default:"1" min:"0" help:"a group takes requests only while it could still lose this number of disks (Ceph: min_size)"`
-	Groups   int           `default:"16" draw:"1 2 4" min:"1" help:"placement groups: parts of the data that move together"`
-	Reserve  int           `default:"0" min:"0" help:"number of disks without data, until the command add-disk"`
+	Parity   int           `default:"2" min:"0" max:"32" help:"parity chunks or extra copies per file; this many disks can be lost safely"`
+	Spare    int           `default:"1" min:"0" help:"a placement group serves requests only while it could survive the loss of this many more disks (Ceph: min_size)"`
+	Groups   int           `default:"16" draw:"1 2 4" min:"1" help:"number of placement groups; the files of a group move together"`
+	Reserve  int           `default:"0" min:"0" help:"number of disks that stay empty until the command add-disk gives them data"`
 	Beat     time.Duration `default:"300ms" min:"10ms" help:"interval between heartbeats"`
-	Grace    time.Duration `default:"1s" draw:"700ms 1s" min:"20ms" help:"silence after which a disk is marked down, if two others say so"`
-	Out      time.Duration `default:"30s" draw:"1s 30s" min:"0s" help:"time after which the data of a disk that is down is copied to other disks"`
+	Grace    time.Duration `default:"1s" draw:"700ms 1s" min:"20ms" help:"a disk is marked down when two others report it silent this long"`
+	Out      time.Duration `default:"30s" draw:"1s 30s" min:"0s" help:"how long a disk can be down before its data is rebuilt on other disks"`
 	Repairs  int           `default:"3" draw:"1 3" min:"1" help:"number of objects that a primary repairs at the same time"`
-	Scrub    time.Duration `default:"5s" draw:"1s 5s" min:"100ms" help:"interval at which the disks of a group compare what they have; every seventh time, they read all data"`
-	FileSize int           `default:"100" min:"20" help:"bytes in each file of the scenario's clients"`
+	Scrub    time.Duration `default:"5s" draw:"1s 5s" min:"100ms" help:"interval between scrubs, in which the disks of a group compare their objects; every seventh scrub reads all data"`
+	FileSize int           `default:"100" min:"20" help:"size in bytes of each file that the scenario's clients write"`
 	Work     time.Duration `default:"50us" min:"0s" help:"CPU time of a disk's server per request"`
 	Fsync    time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 }
@@ -72,7 +72,7 @@ type settings struct {
 type mutants struct {
 	IgnoresIntervals bool `breaks:"F1: a replaced primary keeps writing, and disks accept its writes" scenario:"cut-off" check:"linearizable" seeds:"20"`
 	AcksAlone        bool `breaks:"F1: a primary acknowledges a write when one disk has it" scenario:"cut-off" check:"linearizable" seeds:"20"`
-	CopiesPrimary    bool `breaks:"F3: a repair copies what the primary has, even if its checksum is wrong" scenario:"bit-rot" check:"intact" seeds:"20"`
+	CopiesPrimary    bool `breaks:"F3: a repair copies the primary's chunk, even if that chunk fails its checksum" scenario:"bit-rot" check:"intact" seeds:"20"`
 }
 
 // counts become the measures of a run.

@@ -40,7 +40,7 @@ var System = &scenarios.System{
 	Mutants: kit.Mutants[mutants](),
 	Roles: []scenarios.Role{
 		{Name: "scheduler", Help: "the master", Find: func(c *scenarios.Cluster) []string { return []string{of(c).manager} }},
-		{Name: "mappers", Help: "workers with the output of finished map tasks of the current job", Find: mappers},
+		{Name: "mappers", Help: "the workers that hold finished map output for the current job", Find: mappers},
 		{Name: "storage", Help: "the disks of the file system", Find: func(c *scenarios.Cluster) []string { return of(c).storage.Servers() }},
 	},
 	Worlds:    worlds,
@@ -65,22 +65,22 @@ var System = &scenarios.System{
 type settings struct {
 	Reducers int           `default:"3" draw:"1 2" min:"1" help:"number of reduce tasks of a job"`
 	Split    int           `default:"4" draw:"2 4" min:"1" help:"number of files that a map task reads"`
-	Backup   time.Duration `default:"400ms" draw:"0s 100ms 400ms" min:"0s" help:"a task that takes longer is given to a second worker, if one is idle; 0 means never"`
+	Backup   time.Duration `default:"400ms" draw:"0s 100ms 400ms" min:"0s" help:"time after which an unfinished task is also given to a second worker, if one is idle; 0s: never"`
 	Silence  time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"silence after which the master considers a worker dead"`
 	Every    time.Duration `default:"1s" min:"1ms" help:"shortest time between two rounds of the pipeline"`
-	Poll     time.Duration `default:"50ms" draw:"50ms 100ms" min:"1ms" help:"pause of a worker that has nothing to do"`
+	Poll     time.Duration `default:"50ms" draw:"50ms 100ms" min:"1ms" help:"how long an idle worker waits before it asks for a task again"`
 	Map      time.Duration `default:"2ms" min:"0s" help:"CPU time of a map task per line of its input"`
-	Reduce   time.Duration `default:"2ms" min:"0s" help:"CPU time of a reduce task per pair"`
+	Reduce   time.Duration `default:"2ms" min:"0s" help:"CPU time of a reduce task per key-value pair"`
 	Disks    int           `default:"4" draw:"3 4" min:"3" help:"number of disks of the file system"`
-	Disk     time.Duration `default:"5ms" min:"0s" help:"time that the disk of a worker needs for a file"`
+	Disk     time.Duration `default:"5ms" min:"0s" help:"how long a worker's disk takes to read or write a file"`
 	Timeout  time.Duration `default:"1s" min:"1ms" help:"how long nodes wait for each other"`
 }
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	KeepsLostOutput bool `breaks:"J2: the master does not run the finished map tasks of a dead worker again, although their output is gone" scenario:"crashes" check:"processed" seeds:"5"`
-	BothPublish     bool `breaks:"J1: each attempt of a reduce task publishes its output under its own name" scenario:"slow-worker" check:"exact" seeds:"5"`
-	SkipsLate       bool `breaks:"J2: a round takes only logs that are newer than all earlier ones" scenario:"wrong-clock" check:"processed" seeds:"3"`
+	KeepsLostOutput bool `breaks:"J2: the master does not rerun a dead worker's finished map tasks, although their output is lost" scenario:"crashes" check:"processed" seeds:"5"`
+	BothPublish     bool `breaks:"J1: each attempt of a reduce task publishes under a different file name, so output can appear twice" scenario:"slow-worker" check:"exact" seeds:"5"`
+	SkipsLate       bool `breaks:"J2: a round of the pipeline skips input logs that arrive late" scenario:"wrong-clock" check:"processed" seeds:"3"`
 }
 
 // counts become the measures of a run.

@@ -63,16 +63,16 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Lease    time.Duration `default:"1500ms" draw:"750ms 1500ms" min:"10ms" help:"how long the lease must stay unchanged before another server takes it"`
-	Deadline time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"how long a server acts as leader, counted from its request for the lease"`
-	Retry    time.Duration `default:"200ms" draw:"100ms 200ms" min:"1ms" help:"how often the leader renews the lease, and the others look at it"`
+	Deadline time.Duration `default:"1s" draw:"500ms 1s" min:"1ms" help:"how long a server acts as leader after sending its request to take or renew the lease"`
+	Retry    time.Duration `default:"200ms" draw:"100ms 200ms" min:"1ms" help:"how often the leader renews the lease, and how often the other servers read the lease"`
 	Timeout  time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long the leader waits for the store"`
 }
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	TakesBlindly   bool `breaks:"L1: the store replaces the lease even if it has changed meanwhile" scenario:"leader-crash" check:"one-leader" seeds:"20"`
+	TakesBlindly   bool `breaks:"L1: the store lets a server take the lease even if the lease has changed since that server read it" scenario:"leader-crash" check:"one-leader" seeds:"20"`
 	ComparesClocks bool `breaks:"L1: a server compares its own clock with the time that the leader wrote into the lease" scenario:"wrong-clock" check:"one-leader" seeds:"5"`
-	IgnoresTokens  bool `breaks:"L2: the store accepts writes with an old token" scenario:"late-write" check:"linearizable" seeds:"20"`
+	IgnoresTokens  bool `breaks:"L2: the store accepts writes with old fencing tokens" scenario:"late-write" check:"linearizable" seeds:"20"`
 	KeepsTerm      bool `breaks:"L2: the leader continues its term although one of its writes got no answer" scenario:"no-answer" check:"linearizable" seeds:"20"`
 }
 

@@ -69,22 +69,22 @@ const dualWrite, outbox, capture = "dual-write", "outbox", "log"
 
 // settings are the knobs.
 type settings struct {
-	Way        string        `default:"outbox" draw:"outbox log" choices:"dual-write outbox log" help:"how changes reach the index: the application writes them to both; a relay polls an outbox table; or it reads the log of the database (change data capture)"`
-	Idempotent bool          `default:"true" help:"the index recognises changes that it has had"`
+	Way        string        `default:"outbox" draw:"outbox log" choices:"dual-write outbox log" help:"how changes reach the index; dual-write: the application writes to both database and index; outbox: a relay polls an outbox table; log: a relay reads the database's log, known as change data capture"`
+	Idempotent bool          `default:"true" help:"the index ignores changes that it has already applied"`
 	Poll       time.Duration `default:"100ms" draw:"30ms 100ms" min:"1ms" help:"pause of the relay when the outbox is empty"`
 	Save       time.Duration `default:"1s" draw:"0s 1s" min:"0s" help:"how often the relay saves its position in the log; 60s in Kafka Connect"`
-	Takes      sim.Dist      `default:"exponential 2ms" help:"how long a transaction takes after it got its ID"`
-	Indexing   sim.Dist      `default:"exponential 2ms" help:"how long the index works on changes before they are visible"`
+	Takes      sim.Dist      `default:"exponential 2ms" help:"time from when a transaction gets its ID until it commits"`
+	Indexing   sim.Dist      `default:"exponential 2ms" help:"how long the index takes to make changes visible"`
 	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout    time.Duration `default:"300ms" draw:"150ms 300ms" min:"1ms" help:"how long nodes wait for an answer"`
 }
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	SkipsLateRows   bool `breaks:"O1: the relay asks for rows WHERE id > last, and misses a row that commits after a later ID" scenario:"late-commits" check:"delivered" seeds:"20"`
+	SkipsLateRows   bool `breaks:"O1: the relay selects rows WHERE id > last, so it misses a row that commits after a row with a higher ID" scenario:"late-commits" check:"delivered" seeds:"20"`
 	MarksFirst      bool `breaks:"O1: the relay marks changes as sent before it sends them" scenario:"crashes" check:"delivered" seeds:"20"`
-	SendsInParallel bool `breaks:"O2: the relay sends changes at the same time, so they can arrive in another order" scenario:"calm" check:"convergence" seeds:"20"`
-	ForgetsKeys     bool `breaks:"O3: a restart of the index makes it forget which changes it has had" scenario:"crashes" check:"once" seeds:"20"`
+	SendsInParallel bool `breaks:"O2: the relay sends changes in parallel, so they can arrive out of order" scenario:"calm" check:"convergence" seeds:"20"`
+	ForgetsKeys     bool `breaks:"O3: after a restart, the index forgets which changes it has already applied" scenario:"crashes" check:"once" seeds:"20"`
 }
 
 // counts become the measures of a run.
