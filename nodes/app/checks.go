@@ -24,7 +24,7 @@ type mutants struct {
 	DrainIgnored    bool `breaks:"A3: a caller sends requests to a replica that is draining" scenario:"rollout" check:"in-rotation" seeds:"2"`
 	EjectedStays    bool `breaks:"A3: a caller sends requests to a replica that it has ejected" scenario:"gray-failure" check:"in-rotation" seeds:"3" storm:"storm-policies"`
 	ProbesIgnored   bool `breaks:"A4: a caller sends requests to a replica whose health checks fail" scenario:"server-crash" check:"no-dead-server" seeds:"2" knobs:"defaults.outlier=0" storm:"storm-policies"`
-	PanicIgnored    bool `breaks:"A3: if most replicas look unhealthy, a caller uses only the others" scenario:"ill-checks" check:"objectives" seeds:"2"`
+	PanicIgnored    bool `breaks:"A3: a caller ignores the panic threshold, and sends all load to the few healthy replicas" scenario:"ill-checks" check:"objectives" seeds:"2"`
 	FailuresLeak    bool `breaks:"A5: failed requests count as outstanding forever" scenario:"server-crash" check:"counts" seeds:"2"`
 	NeverReadmitted bool `breaks:"A6: an ejected replica never returns" scenario:"gray-failure" check:"readmission" seeds:"3" storm:"storm-policies"`
 	Unfair          bool `breaks:"A7: the first replica gets twice its share" scenario:"calm" check:"fair" seeds:"2" knobs:"defaults.balance=round-robin" storm:"storm-policies"`
@@ -44,16 +44,16 @@ type mutants struct {
 	TrustsExpired       bool `breaks:"A16: a replica does not check whether a certificate has expired" scenario:"certificates" check:"zero-trust" seeds:"2"`
 	ShowsOldCertificate bool `breaks:"a replica renews its certificate, but goes on showing the old one" scenario:"certificates" check:"objectives" seeds:"2"`
 
-	KeepsOldAnswer bool `breaks:"A17: an answer that was on its way during a purge is kept" scenario:"cdn" check:"purged" seeds:"10"`
+	KeepsOldAnswer bool `breaks:"A17: a replica caches an answer that was in flight during a purge" scenario:"cdn" check:"purged" seeds:"10"`
 
-	SharesOfRest        bool `breaks:"A18: a share applies to the remaining requests" scenario:"canary" check:"traffic-split" seeds:"2"`
-	InstanceIdleAtStart bool `breaks:"A19: a new instance counts as idle" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
+	SharesOfRest        bool `breaks:"A18: a share counts only the leftover requests" scenario:"canary" check:"traffic-split" seeds:"2"`
+	InstanceIdleAtStart bool `breaks:"A19: a busy new instance counts as idle" scenario:"serverless" check:"one-at-a-time" seeds:"3"`
 
 	StaleCache        bool `breaks:"Kubernetes creates a pod twice, because its cache lacks the new pod" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	RoundsUp          bool `breaks:"Kubernetes rounds up how many pods a rolling update may take away" scenario:"kubernetes" check:"rolling-update" seeds:"2"`
 	ForgetsPod        bool `breaks:"Kubernetes replaces a pod with a stable name while the old one may still run" scenario:"stateful" check:"stable-names" seeds:"2"`
 	ForgetsPeak       bool `breaks:"the autoscaler removes pods at the first lull" scenario:"dumbbell" check:"autoscaling" seeds:"2"`
-	IgnoresPolicies   bool `breaks:"the autoscaler exceeds the rate of its policies" scenario:"dumbbell" check:"autoscaling" seeds:"2"`
+	IgnoresPolicies   bool `breaks:"the autoscaler scales faster than its policies allow" scenario:"dumbbell" check:"autoscaling" seeds:"2"`
 	PrioritiesIgnored bool `breaks:"a full queue rejects the newest request, whatever its priority" scenario:"shed-priority" check:"objectives" seeds:"2"`
 }
 

@@ -20,15 +20,15 @@
 // # Users
 //
 // The field users says how often each request is made. A rate such as 120/s can overload the application.
-// With "50 users", each user waits for an answer and then thinks for a second. The field workload can change
-// the rest, such as the number of keys and the stages of the load.
+// With "50 users", each user waits for an answer and then thinks for a second. The field workload sets
+// everything else, such as the number of keys and the stages of the load.
 //
 // # Services
 //
-// In a service, a list is a request and anything else is a setting. The settings in defaults are for all
+// A field of a service defines a request if its value is a list, and a setting otherwise. The settings in defaults apply to all
 // services. Each setting is also a knob: --knob defaults.tries=3 --knob services.catalog.replicas=4.
 //
-// A request is a list of steps, one after the other:
+// A request is a list of steps that run in order:
 //
 //	5ms                 a core works, for a fixed time or a distribution such as exponential 5ms
 //	wait 150ms          time passes without a core
@@ -53,38 +53,38 @@
 //
 // # Proxies and routes
 //
-// With "proxy: nginx", "proxy: envoy" or "proxy: istio", a service makes its calls as that program does, and with its
+// With "proxy: nginx", "proxy: envoy" or "proxy: istio", a service makes its calls as that proxy does, with the proxy's
 // defaults. A step can be a mapping with settings of its own:
 //
 //	{call: stock.count, timeout: 5s}  also connect-timeout, deadline, tries, retry-on, retry-at, retry-for and backoff
 //	{limit: 10/s, burst: 20}          rejects requests beyond a rate; also delay-after, per and zone
 //	{keep: 10m}                       keeps the answer of the later steps; also collapse and stale-on
 //
-// A call takes each setting from its step, else from the service that it calls, else from the proxy, else from defaults.
+// A call looks for each setting in this order: its step, the called service, the proxy, defaults.
 // The settings of steps are knobs too: --knob routes.web.page.timeout=2s.
 //
-// A try fails as refused, unreachable (no connection in time), reset, timeout, or with a status. The setting retry-on
-// selects from these: "retry-on: refused timeout 503".
+// The kinds of failure are refused, unreachable (no connection in time), reset, timeout, and a status code. The setting retry-on
+// lists the kinds to retry: "retry-on: refused timeout 503".
 //
 // # Stores
 //
-// A store is one of the systems replica (is: database), raft (is: raft) and cache (is: cache, of:
-// DATABASE) inside the application. It has the requests read and write, and all knobs of its system. Databases
-// also have the request take. It removes one piece of a product, and fails when none of its pieces are left.
+// A store runs another system inside the application: replica (is: database), raft (is: raft) or cache (is: cache, of:
+// DATABASE). A store has the requests read and write, and all knobs of its system. Databases
+// also have the request take. It lowers a product's stock by one, and fails if the product is sold out.
 //
 // A queue (is: queue, to: mail.send) has the request send, which is answered as soon as the event is stored.
-// Its consumers then call the other request with each event. They try it again until it succeeds.
+// Its consumers then call the request in the field to, here mail.send, for each event. They retry until the call succeeds.
 //
 // A saga (is: saga) has the requests buy and look, and a data pipeline (is: jobs) has report and recommend.
 //
 // # Kubernetes
 //
 // With the field kubernetes, such as "kubernetes: {machines: 3}", the replicas are pods. Kubernetes restarts
-// those that crash, replaces those of lost machines, and scales services that have the setting scale.
-// "crash machine-1" is a power loss of a machine with all its pods, "do deploy web" a rolling update.
+// crashed pods, replaces the pods of lost machines, and scales services that have the setting scale.
+// "crash machine-1" cuts the power of a machine and all its pods. "do deploy web" starts a rolling update.
 //
-// Probes, limits and the way in which a pod stops are settings, such as "readiness: http every 5s failures 2",
-// "cpu-limit: 250m" and "pre-stop: 5s". A pod that "kill" ends is restarted at once; "disable" keeps it down.
+// Probes, limits and shutdown behaviour are settings, such as "readiness: http every 5s failures 2",
+// "cpu-limit: 250m" and "pre-stop: 5s". After the fault "kill", a pod restarts at once; "disable" keeps it down.
 //
 // Stores are StatefulSets, and so are services with the setting stateful. Their pods keep their names and disks, and start
 // one after the other.
@@ -92,20 +92,20 @@
 // # Certificates
 //
 // With the setting tls, callers and replicas show each other a certificate when they first meet. A node named
-// certificates signs them. Users have certificates too, except those that a file describes as
-// "web.page: 10/s and 2/s without certificate". With "allow: web", only the service web may call.
+// "certificates" signs them. Users have certificates too, unless the file says otherwise:
+// "web.page: 10/s and 2/s without certificate". A service with "allow: web" accepts calls only from the service web.
 //
 // # Faults
 //
 // Each service is a role, so "crash stock" crashes all of its replicas. They are called stock-1, stock-2
-// and so on. "terminate stock-1" is what a deployment does: the replica serves on for the time in drain,
-// while its callers turn to others.
+// and so on. "terminate stock-1" stops a replica gracefully, as a deployment does. The replica keeps serving
+// for the time set by drain, while its callers switch to other replicas.
 //
 // The faults "request delay", "request abort" and "reply abort" select requests by their names:
 // "request delay 100ms stock.count stock".
 //
-// The name of the service is also the label app of its replicas, by which most Chaos Mesh experiments
-// select pods. A service can set more labels, and its
+// Each replica has the label app, set to the name of its service. Most Chaos Mesh experiments
+// select pods by this label. A service can set more labels, and its
 // namespace: stock: {labels: {tier: storage}, namespace: shop}.
 // Pods also have the labels machine and revision.
 //
@@ -131,8 +131,8 @@
 //	A18 Each alternative of a traffic split gets its share of the requests.
 //	A19 An instance of a serverless function works on one request at a time.
 //
-// There is an exception to A3 and A4. If fewer replicas are healthy than the panic threshold, a caller
-// ignores their health and uses all of them.
+// There is an exception to A3 and A4. If the share of healthy replicas is below the panic threshold, a caller
+// ignores health and uses all replicas.
 //
 // Latency and error rate are not promises. A scenario sets objectives for them.
 //
@@ -153,5 +153,5 @@
 //
 // # What it survives
 //
-// That depends on its policies. The scenarios show when they help and when they do harm.
+// The faults that an application survives depend on its policies. The scenarios show when a policy helps or harms.
 package app

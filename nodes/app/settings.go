@@ -21,44 +21,44 @@ type settings struct {
 	Cores       int           `default:"1" min:"1" max:"1024" help:"CPU cores of each replica"`
 	Speed       float64       `default:"1.0" min:"0.001" max:"1000" help:"speed of the cores; with 2, all work takes half the time"`
 	Concurrency count         `default:"any" help:"requests that a replica works on at a time; the others wait in its queue"`
-	Queue       count         `default:"any" help:"requests that may wait in a replica; it rejects more than that (load shedding)"`
+	Queue       count         `default:"any" help:"requests that may wait in a replica; further requests are rejected (load shedding)"`
 	Receive     time.Duration `default:"0s" min:"0s" help:"CPU time for receiving a request, even if it is then rejected"`
 
-	Keep     time.Duration `default:"0s" min:"0s" help:"how long a replica keeps the answer to a request for a key, like a CDN or nginx's proxy_cache; 0s: it asks again each time"`
-	Items    count         `default:"any" help:"with keep: answers that a replica keeps; it drops those that were not used for the longest time"`
+	Keep     time.Duration `default:"0s" min:"0s" help:"how long a replica caches the answer for a key, like a CDN or nginx's proxy_cache; 0s: no caching"`
+	Items    count         `default:"any" help:"with keep: number of answers that a replica caches; it evicts the least recently used"`
 	Collapse bool          `default:"false" help:"with keep: if several requests for a key come at once, one is carried out and the others wait for its answer"`
 
-	ColdStart sim.Dist      `default:"0s" help:"serverless: time to start an instance of the function, such as lognormal 300ms 0.5; each works on one request at a time; 0s: instances always run"`
+	ColdStart sim.Dist      `default:"0s" help:"serverless: time to start an instance, such as lognormal 300ms 0.5; an instance handles one request at a time; 0s: instances always run"`
 	KeepWarm  time.Duration `default:"10m" min:"0s" help:"serverless: how long an instance without requests is kept"`
 
 	Limit      rate    `default:"none" help:"rate limit of the service, such as 400/s or 100/m"`
-	LimitPer   string  `default:"service" choices:"service key" help:"whether all requests count together or those for each key, such as a customer"`
-	LimitScope string  `default:"split" choices:"split replica shared" help:"split: each replica admits its share of the limit; replica: each admits all of it; shared: they ask a common counter"`
+	LimitPer   string  `default:"service" choices:"service key" help:"whether the limit applies to the whole service or to each key, such as a customer"`
+	LimitScope string  `default:"split" choices:"split replica shared" help:"split: each replica admits its share of the limit; replica: each admits the full limit; shared: replicas use a common counter"`
 	Limiter    string  `default:"gcra" choices:"gcra token-bucket sliding-window fixed-window" help:"algorithm of the rate limit"`
 	Burst      percent `default:"10%" help:"share of the limit that may come at once, for gcra and token-bucket"`
 
-	Proxy string `default:"none" choices:"none nginx envoy istio" help:"the program that makes the calls of this service, with its defaults"`
+	Proxy string `default:"none" choices:"none nginx envoy istio" help:"the proxy that makes this service's calls, with the proxy's defaults"`
 
 	Timeout  time.Duration `default:"1s" min:"0s" help:"how long a caller waits for one try; 0s: no limit"`
-	Deadline time.Duration `default:"0s" min:"0s" help:"time for all tries together; the services below learn how much is left and stop in time; 0s: none"`
-	Tries    int           `default:"1" min:"1" max:"100" help:"how often a caller tries a request, including the first time"`
+	Deadline time.Duration `default:"0s" min:"0s" help:"time limit for all tries together; downstream services learn the remaining time and stop when it is up; 0s: none"`
+	Tries    int           `default:"1" min:"1" max:"100" help:"maximum number of tries for a request, including the first"`
 	Budget   percent       `default:"20%" help:"retry budget of a caller: retries per request, on average; none: unlimited, which allows retry storms"`
 	Backoff  time.Duration `default:"25ms" min:"0s" help:"mean pause before the first retry; it doubles for each further retry, up to 1s"`
 	Hedge    time.Duration `default:"0s" min:"0s" help:"how long a caller waits before it also asks a second replica; 0s: never"`
-	Balance  string        `default:"two-choices" choices:"round-robin random least-connections two-choices peak-ewma hash shard" help:"how a caller chooses a replica; shard: each key is on one replica, and no other can answer"`
-	Weights  weights       `default:"1" help:"relative capacities of the replicas, such as 5,1,1, for round-robin, least-connections and two-choices; 0 is a backup, used if no other is healthy"`
+	Balance  string        `default:"two-choices" choices:"round-robin random least-connections two-choices peak-ewma hash shard" help:"how a caller chooses a replica; with shard, only one replica can answer for each key"`
+	Weights  weights       `default:"1" help:"relative capacities of the replicas, such as 5,1,1, for round-robin, least-connections and two-choices; weight 0 marks a backup, used only if no other replica is healthy"`
 
-	ConnectTimeout  time.Duration `default:"0s" min:"0s" help:"time to get a connection before timeout begins; 0s: timeout covers both"`
-	Keepalive       bool          `default:"true" help:"a caller uses its idle connections again"`
+	ConnectTimeout  time.Duration `default:"0s" min:"0s" help:"separate time limit for connecting; 0s: connecting counts towards timeout"`
+	Keepalive       bool          `default:"true" help:"a caller reuses its idle connections"`
 	RetryOn         kinds         `default:"any" help:"failures that a caller retries: refused, unreachable, reset, timeout, 5xx, or a status"`
 	RetryAt         string        `default:"other" choices:"other any" help:"whether a retry avoids the replicas that were tried"`
 	RetryFor        time.Duration `default:"0s" min:"0s" help:"time after which no further try begins; 0s: none"`
-	ParallelRetries parallel      `default:"any" help:"retries that a caller may have in progress, or their share of its calls, at least 3"`
+	ParallelRetries parallel      `default:"any" help:"most retries in flight per caller: a number, or a share of its calls (never below 3)"`
 
-	MaxFails    maxFails     `default:"1" help:"for nginx: failures after which it sets a replica aside, such as 3 or 1,3,1; 0: never"`
-	FailTimeout failTimeouts `default:"10s" help:"for nginx: how long it sets a replica aside, and remembers a failure"`
+	MaxFails    maxFails     `default:"1" help:"failures until nginx marks a replica down, such as 3, or 1,3,1 by replica; 0: never"`
+	FailTimeout failTimeouts `default:"10s" help:"how long nginx treats a replica as down, and how long it remembers a failure"`
 
-	EjectOn    kinds         `default:"any" help:"with outlier: failures that count, as in retry-on; any: all except rejected requests"`
+	EjectOn    kinds         `default:"any" help:"with outlier: failures that count, written as in retry-on; any: all except rejections"`
 	EjectMost  percent       `default:"10%" help:"with outlier: share of the replicas that may be ejected at the same time"`
 	EjectOne   bool          `default:"true" help:"with outlier: one replica may be ejected, even if that exceeds eject-most"`
 	EjectEvery time.Duration `default:"10s" min:"1ms" help:"with outlier: time between the checks that end ejections"`
@@ -68,27 +68,27 @@ type settings struct {
 	ProbePasses  int           `default:"2" min:"1" max:"1000" help:"with probe: consecutive passed checks that make it healthy again"`
 
 	Connections count `default:"any" help:"requests that a caller may have in progress at the service; the others wait for a connection"`
-	Pending     count `default:"any" help:"with connections: requests that may wait; a caller fails more than that at once, like the circuit breakers of Envoy and Istio"`
+	Pending     count `default:"any" help:"with connections: requests that may wait; further requests fail immediately, as with the circuit breakers of Envoy and Istio"`
 
-	Throttle     float64       `default:"0.0" min:"0" max:"1000" help:"adaptive throttling: a caller sends at most this many times the requests that the service accepts; Google has 2; 0: any number"`
+	Throttle     float64       `default:"0.0" min:"0" max:"1000" help:"adaptive throttling: highest ratio of requests sent to requests accepted by the service; Google uses 2; 0: no limit"`
 	Breaker      trip          `default:"none" help:"circuit breaker: share or number of failed calls after which a caller stops calling, such as 50% or 6 in a row"`
 	BreakerSleep time.Duration `default:"5s" min:"1ms" help:"how long a circuit breaker stays open before a single call probes the service"`
 	BreakerPer   string        `default:"service" choices:"service replica" help:"whether an open circuit breaker stops calls to the whole service or to one replica"`
 
-	Probe    time.Duration `default:"0s" min:"0s" help:"time between the health checks of a caller; a request called health is part of the check; 0s: none"`
+	Probe    time.Duration `default:"0s" min:"0s" help:"time between a caller's health checks; a check runs the service's request named health, if any; 0s: none"`
 	Outlier  int           `default:"0" min:"0" help:"consecutive failed calls after which a caller ejects a replica; 0: never"`
 	EjectFor time.Duration `default:"30s" min:"1ms" help:"how long the first ejection of a replica lasts; the second lasts twice as long, and so on"`
-	Panic    percent       `default:"50%" help:"panic threshold: if fewer replicas are healthy, a caller uses all of them; none: never"`
+	Panic    percent       `default:"50%" help:"panic threshold: below this share of healthy replicas, a caller ignores health; none: never"`
 	TLS      bool          `default:"false" help:"mutual TLS: a replica accepts only callers that show a valid certificate"`
 	Allow    allowed       `default:"any" help:"with tls: the callers that may use the service, such as web,users"`
-	Lifetime time.Duration `default:"24h" min:"1s" help:"with tls: how long a certificate is valid; it is renewed after half of that"`
+	Lifetime time.Duration `default:"24h" min:"1s" help:"with tls: how long a certificate is valid; it is renewed halfway through"`
 
-	Surge       kube.Amount   `default:"25%" help:"with kubernetes: pods that a rolling update may have beyond the replicas"`
+	Surge       kube.Amount   `default:"25%" help:"with kubernetes: extra pods that a rolling update may create (maxSurge)"`
 	Unavailable kube.Amount   `default:"25%" help:"with kubernetes: replicas that may be missing during a rolling update"`
 	Stateful    string        `default:"no" choices:"no ordered parallel" help:"with kubernetes: the pods keep their names and disks (StatefulSet); ordered: they start and stop one after the other"`
-	Partition   int           `default:"0" min:"0" help:"with stateful: number of pods that a rolling update leaves out; it begins with the last one"`
+	Partition   int           `default:"0" min:"0" help:"with stateful: a rolling update skips pods whose index is below this number; it updates the highest index first"`
 	Disruption  kube.Amount   `default:"100%" help:"with kubernetes: replicas that may be missing while machines are drained (PodDisruptionBudget)"`
-	Scale       scale         `default:"none" help:"with kubernetes: limits and target of the autoscaler, such as 2-10 at 50%, in percent of the CPU time in request"`
+	Scale       scale         `default:"none" help:"with kubernetes: the autoscaler's range of pods and CPU target, such as 2-10 at 50%; the target is relative to the setting request"`
 	Request     int           `default:"1000" min:"1" help:"with kubernetes: CPU time that a pod asks for, in thousandths of a core"`
 	Starts      time.Duration `default:"3s" min:"0s" help:"with kubernetes: time until a new pod runs: it is scheduled, its image is pulled, and its program starts"`
 
@@ -97,7 +97,7 @@ type settings struct {
 	Startup     podspec.Probe `default:"none" help:"with kubernetes: probe that must pass before the others begin, such as tcp failures 30"`
 	WarmUp      time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a program refuses connections after each start"`
 	MinReady    time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a new pod must be ready before a rollout goes on"`
-	PreStop     time.Duration `default:"0s" min:"0s" help:"with kubernetes: time for which a deleted pod serves on before it gets SIGTERM"`
+	PreStop     time.Duration `default:"0s" min:"0s" help:"with kubernetes: how long a deleted pod keeps serving before it gets SIGTERM"`
 	GracePeriod time.Duration `default:"30s" min:"0s" help:"with kubernetes: time for pre-stop and drain, after which a pod is killed"`
 
 	CPULimit    podspec.CPU     `default:"none" help:"CPU time at which a replica is throttled, such as 250m or 2"`
@@ -106,7 +106,7 @@ type settings struct {
 	ScaleUp     podspec.Scaling `default:"cluster" help:"with scale: how fast pods are added, such as 4 per 1m or 50% per 1m; or never"`
 	ScaleDown   podspec.Scaling `default:"cluster" help:"with scale: how fast pods are removed, such as 1 per 1m after 5m; or never"`
 
-	Drain time.Duration `default:"1s" min:"0s" help:"how long a replica that must stop (SIGTERM) serves on while its callers turn to others; 0s: it stops at once"`
+	Drain time.Duration `default:"1s" min:"0s" help:"how long a replica keeps serving after SIGTERM, while its callers switch to other replicas; 0s: it stops at once"`
 }
 
 // proxy returns the setting proxy. A store has none.

@@ -40,7 +40,7 @@ func base() *scenarios.System {
 		Knobs:   defaultKnobs(nil),
 		Checks:  checks,
 		Mutants: kit.Mutants[mutants](),
-		Commands: []scenarios.Command{{Name: "purge", Help: "makes a replica forget the answers that it keeps", Run: func(_ *scenarios.Cluster, p *sim.Proc) {
+		Commands: []scenarios.Command{{Name: "purge", Help: "clears a replica's cached answers", Run: func(_ *scenarios.Cluster, p *sim.Proc) {
 			_, _ = sim.Call[any](p, p.Node().Name(), Purge{}, time.Second) // a replica that does not answer keeps nothing
 		}}},
 		Scenarios: files,

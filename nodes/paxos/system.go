@@ -59,8 +59,8 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Heartbeat   time.Duration `default:"100ms" min:"1ms" help:"interval between the heartbeats of the leader"`
-	Patience    time.Duration `default:"500ms" draw:"300ms 500ms" min:"10ms" help:"timeout for the leader; a server starts a ballot after one to two times this long"`
-	Duel        bool          `default:"false" help:"a leader that is overtaken starts a newer ballot at once, instead of waiting for silence"`
+	Patience    time.Duration `default:"500ms" draw:"300ms 500ms" min:"10ms" help:"election timeout; a server starts a ballot if the leader is silent for 1 to 2 times this long"`
+	Duel        bool          `default:"false" help:"a preempted leader starts a higher ballot at once, without waiting for a timeout"`
 	Window      uint64        `default:"50" draw:"3 10 50" min:"1" help:"number of slots that the leader may use at once; a change of members takes effect that many slots later"`
 	Spares      int           `default:"0" draw:"0 1 1 2" min:"0" help:"number of servers that are not acceptors at first"`
 	Reconfigure time.Duration `default:"0s" draw:"0s 1s 3s" min:"0s" help:"interval at which an operator replaces a random acceptor by a spare; 0s means never"`
@@ -74,14 +74,14 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	IgnoresVotes      bool `breaks:"P2: a new leader proposes its own values where acceptors have voted for others" scenario:"storm" check:"one-value-per-slot" seeds:"5"`
+	IgnoresVotes      bool `breaks:"P2: a new leader proposes its own values in slots that have votes for other values" scenario:"storm" check:"one-value-per-slot" seeds:"5"`
 	LeavesHoles       bool `breaks:"P6: a new leader does not fill slots that nobody has voted on" scenario:"holes" check:"progress" seeds:"20"`
 	ForgetsPromise    bool `breaks:"P4: an acceptor answers phase 1 before its promise is on disk" scenario:"power-loss" check:"persistence" seeds:"20" knobs:"fsync=10ms"`
 	AcceptsOldBallots bool `breaks:"P2: an acceptor accepts values of a ballot older than its promise" scenario:"minority-leader" check:"one-value-per-slot" seeds:"20"`
-	SkipsPhase1       bool `breaks:"P2: after a change of members, the leader asks the new acceptors without phase 1" scenario:"replaced-members" check:"one-value-per-slot" seeds:"50"`
-	ReusesBallot      bool `breaks:"P2: a server leads before its ballot is on its own disk, and uses it again after a crash" scenario:"slow-candidate" check:"one-value-per-slot" seeds:"20"`
-	SpareWaits        bool `breaks:"P6: only a leader can tell a spare that it has become an acceptor" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
-	VoteIsNoPromise   bool `breaks:"P2: a vote does not raise the promised ballot, so a value of an older ballot can replace it" scenario:"missed-ballot" check:"one-value-per-slot" seeds:"30"`
+	SkipsPhase1       bool `breaks:"P2: after a change of members, the leader skips phase 1 with the new acceptors" scenario:"replaced-members" check:"one-value-per-slot" seeds:"50"`
+	ReusesBallot      bool `breaks:"P2: a server leads before its ballot is on its disk, and reuses the ballot after a crash" scenario:"slow-candidate" check:"one-value-per-slot" seeds:"20"`
+	SpareWaits        bool `breaks:"P6: a spare never learns that it has become an acceptor unless a leader tells it" scenario:"unaware-acceptor" check:"progress" seeds:"10"`
+	VoteIsNoPromise   bool `breaks:"P2: a vote does not raise the promised ballot, so an older ballot can overwrite the vote" scenario:"missed-ballot" check:"one-value-per-slot" seeds:"30"`
 	LearnsOldVote     bool `breaks:"P2: a server learns that a slot is chosen, and assumes that its own older vote is the value" scenario:"storm" check:"one-value-per-slot" seeds:"10"`
 	RedatesVotes      bool `breaks:"P2: an acceptor reports its votes with its last promised ballot, not the ballot of each vote" scenario:"storm" check:"one-value-per-slot" seeds:"20"`
 }

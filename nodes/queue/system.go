@@ -81,20 +81,20 @@ const drain = time.Second
 type settings struct {
 	Partitions  int           `default:"4" draw:"1 2 4" min:"1" help:"number of partitions; each belongs to one consumer at a time"`
 	Replication int           `default:"3" draw:"2 3 3" min:"1" help:"number of copies of each partition"`
-	Acks        string        `default:"all" choices:"all one" help:"which copies must have an event before it is acknowledged: all in sync, or the first one"`
+	Acks        string        `default:"all" choices:"all one" help:"which copies must have an event before it is acknowledged: all in-sync copies, or only the primary"`
 	MinInSync   int           `default:"2" draw:"1 2" min:"1" help:"a partition refuses events if fewer copies are in sync"`
 	Unclean     bool          `default:"false" help:"an incomplete copy may take over if the last complete copy is lost"`
 	Flush       bool          `default:"true" help:"brokers write events to the disk before they acknowledge them; Kafka does not"`
 	Idempotent  bool          `default:"true" draw:"true false" help:"producers number their events, so brokers recognise retries"`
 	Consumers   int           `default:"2" draw:"1 2 3" min:"1" help:"number of nodes that process events"`
-	Delivery    string        `default:"exactly-once" draw:"at-most-once at-least-once exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer stores its position: before it processes events, afterwards, or together with the results"`
+	Delivery    string        `default:"exactly-once" draw:"at-most-once at-least-once exactly-once" choices:"at-most-once at-least-once exactly-once" help:"when a consumer commits its offset: before processing events, afterwards, or atomically with the results"`
 	Batch       int           `default:"10" draw:"30 100" min:"1" help:"number of events that a consumer takes at a time"`
 	Process     time.Duration `default:"2ms" draw:"2ms 2ms 4ms" min:"0s" help:"CPU time of a consumer per event"`
 	Poison      uint64        `default:"0" draw:"0 0 50" help:"one in N events cannot be processed; 0 means none"`
 	DeadLetters bool          `default:"true" help:"events that cannot be processed go to a dead-letter queue, and have no effect"`
 	MaxAttempts int           `default:"3" min:"1" max:"1000" help:"number of times that a consumer tries an event before it becomes a dead letter"`
 	Session     time.Duration `default:"1s" draw:"300ms 1s" min:"10ms" help:"silence after which a consumer loses its partitions"`
-	Poll        time.Duration `default:"50ms" min:"1ms" help:"pause of a consumer that has nothing to do"`
+	Poll        time.Duration `default:"50ms" min:"1ms" help:"how long an idle consumer waits before it polls again"`
 	Silence     time.Duration `default:"600ms" min:"200ms" help:"silence after which a broker counts as dead"`
 	Work        time.Duration `default:"20us" min:"0s" help:"CPU time of a broker per request"`
 	Fsync       time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
@@ -106,8 +106,8 @@ type mutants struct {
 	ForgetsTail          bool `breaks:"Q1: a broker that restarts drops events that other copies may lack, as Kafka did before version 0.11 (KIP-101)" scenario:"power-loss" check:"acknowledged-events" seeds:"20"`
 	BeatsBetweenBatches  bool `breaks:"Q2: a busy consumer sends no heartbeats, so it loses its partition before it can commit" scenario:"long-batches" check:"processed" seeds:"10" knobs:"delivery=at-least-once" storm:"storm-at-least-once"`
 	StoresDeadLetters    bool `breaks:"Q2: a consumer stores a result for a dead letter" scenario:"dead-letters" check:"processed" seeds:"3" knobs:"poison=50"`
-	SearchesRecentEvents bool `breaks:"Q3: a broker ignores sequence numbers, and looks for a retried event among the last 1,000" scenario:"late-retries" check:"once" seeds:"3"`
-	RewindsPosition      bool `breaks:"Q3: a commit that arrives late moves the position back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once" storm:"storm-at-most-once"`
+	SearchesRecentEvents bool `breaks:"Q3: a broker ignores sequence numbers, and detects retries only among the last 1,000 events" scenario:"late-retries" check:"once" seeds:"3"`
+	RewindsPosition      bool `breaks:"Q3: a late commit moves a consumer's offset back" scenario:"late-commits" check:"once" seeds:"20" knobs:"delivery=at-most-once" storm:"storm-at-most-once"`
 	SpreadsKeys          bool `breaks:"Q4: events with the same key go to different partitions" scenario:"calm" check:"ordered" seeds:"3"`
 	TrustsOldConsumers   bool `breaks:"Q3: the database accepts results of a consumer that has lost the partition" scenario:"frozen-consumer" check:"once" seeds:"20"`
 	ServesUnreplicated   bool `breaks:"Q2: consumers read unreplicated events, and after a failover skip the events that replace them" scenario:"storm" check:"processed" seeds:"60"`

@@ -59,12 +59,12 @@ type settings struct {
 	N          int           `default:"3" draw:"2 3 3" min:"1" help:"replicas of each key"`
 	R          int           `default:"2" draw:"1 2 2 3" min:"1" help:"replicas that must answer a read"`
 	W          int           `default:"2" draw:"1 2 2 3" min:"1" help:"replicas that must have a write"`
-	Sloppy     bool          `default:"false" draw:"false true true" help:"while a replica does not answer, the next server counts in its place"`
-	Merge      string        `default:"last-write" draw:"last-write last-write siblings union" choices:"last-write siblings union" help:"what is kept of concurrent writes: the latest one, all of them, or the union of their sets"`
+	Sloppy     bool          `default:"false" draw:"false true true" help:"sloppy quorum: the next server stands in for a replica that does not answer"`
+	Merge      string        `default:"last-write" draw:"last-write last-write siblings union" choices:"last-write siblings union" help:"how concurrent writes are merged: keep the latest, keep all, or take the union of the written sets"`
 	ReadRepair bool          `default:"true" draw:"true false" help:"a read sends the newest value to replicas that lack it"`
-	Handoff    time.Duration `default:"1s" draw:"0s 200ms 1s" min:"0s" help:"interval between attempts to deliver missed writes; 0s means that nobody keeps them"`
+	Handoff    time.Duration `default:"1s" draw:"0s 200ms 1s" min:"0s" help:"interval between attempts to deliver missed writes (hinted handoff); 0s turns hints off"`
 	HintsFor   time.Duration `default:"3h" min:"0s" help:"how long missed writes are kept for a replica"`
-	Repair     time.Duration `default:"2s" min:"0s" help:"mean interval at which a server compares its data with another one; 0s means never"`
+	Repair     time.Duration `default:"2s" min:"0s" help:"mean interval at which a server compares its data with a peer; 0s means never"`
 	Grace      time.Duration `default:"240h" min:"0s" help:"how long a server remembers a deletion"`
 	Delays     string        `default:"links" choices:"links lnkd-ssd lnkd-disk" help:"delays between servers: only the latency of the links, or also delays measured at LinkedIn (PBS, VLDB 2012)"`
 	Work       time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
@@ -75,8 +75,8 @@ type settings struct {
 // mutants break the rules of the protocol.
 type mutants struct {
 	CountsHints            bool `breaks:"Q1: a hint that the coordinator keeps counts as a replica" scenario:"two-replicas" check:"reads-last-write" seeds:"20"`
-	AcknowledgesFromMemory bool `breaks:"Q1: a replica acknowledges a write at once if its memory has a newer value, which is not synced yet" scenario:"power-loss" check:"reads-last-write" seeds:"20"`
-	ForgetsOwnWrites       bool `breaks:"Q2: after a stale read, a client overwrites the set with one that lacks its own earlier addition" scenario:"carts-stale" check:"acknowledged-writes" seeds:"20" knobs:"merge=siblings r=1 w=1" storm:"storm-sloppy"`
+	AcknowledgesFromMemory bool `breaks:"Q1: a replica acknowledges a write because it has a newer value, although that value is not on disk yet" scenario:"power-loss" check:"reads-last-write" seeds:"20"`
+	ForgetsOwnWrites       bool `breaks:"Q2: after a stale read, a client overwrites a set and loses an element that it added earlier" scenario:"carts-stale" check:"acknowledged-writes" seeds:"20" knobs:"merge=siblings r=1 w=1" storm:"storm-sloppy"`
 	SharesSubstitute       bool `breaks:"Q4: one server stands in for several replicas, and counts once for each" scenario:"sloppy-alone" check:"write-quorum" seeds:"3" knobs:"sloppy=true" storm:"storm-sloppy"`
 	RepairsWithNewTime     bool `breaks:"Q1: a hint or a repair is sent with the current time, so it replaces newer writes" scenario:"crashes" check:"reads-last-write" seeds:"20"`
 }

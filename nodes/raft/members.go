@@ -90,11 +90,11 @@ func (s *server) retire(p *sim.Proc) {
 
 // commands are those of etcdctl: move-leader, member add and member remove.
 var commands = []scenarios.Command{
-	{Name: "transfer-leadership", Help: "the leader hands over to the server, without an election timeout", Run: command(
+	{Name: "transfer-leadership", Help: "the server takes over as leader, without waiting for an election timeout", Run: command(
 		func(id uint64) Change { return Change{Leader: id} }, func(r Roster, id uint64) bool { return r.Leader == id })},
 	{Name: "add-member", Help: "the server becomes a member", Run: command(
 		func(id uint64) Change { return Change{Add: id} }, func(r Roster, id uint64) bool { return slices.Contains(r.Members, id) })},
-	{Name: "remove-member", Help: "the server is no longer a member; the last two stay, since each would need the vote of the other", Run: command(
+	{Name: "remove-member", Help: "removes the server from the cluster, unless only two members are left", Run: command(
 		func(id uint64) Change { return Change{Remove: id} }, func(r Roster, id uint64) bool { return !slices.Contains(r.Members, id) })},
 }
 

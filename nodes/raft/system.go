@@ -58,7 +58,7 @@ type settings struct {
 	CheckQuorum   bool          `default:"true" draw:"true true false" help:"a leader without a majority steps down, and followers do not vote while they hear from a leader"`
 	Work          time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request of a client"`
 	Fsync         time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes; every write waits for one"`
-	Storage       string        `default:"async" draw:"async async inline" choices:"async inline" help:"async: a server goes on while it syncs its disk; inline: meanwhile it handles no message and sends no heartbeat"`
+	Storage       string        `default:"async" draw:"async async inline" choices:"async inline" help:"async: a server keeps working during an fsync; inline: an fsync blocks all its messages and heartbeats"`
 	SnapshotEvery uint64        `default:"200" draw:"10 50 1000" min:"1" help:"number of log entries between snapshots"`
 	SnapshotKeep  uint64        `default:"50" draw:"2 50" min:"0" help:"number of entries kept before a snapshot; a follower further behind needs the snapshot"`
 	Sessions      int           `default:"1000" min:"1" help:"number of client sessions remembered; a retry from a forgotten session fails"`
@@ -75,7 +75,7 @@ type mutants struct {
 	VotesBeforeSync         bool `breaks:"R8: votes before the vote is on disk" scenario:"election-power-loss" check:"persistence" seeds:"4" knobs:"fsync=20ms"`
 	AcknowledgesBeforeSync  bool `breaks:"R8: acknowledges entries before they are on disk" scenario:"power-loss" check:"persistence" seeds:"8" knobs:"fsync=10ms"`
 	KeepsConflictingEntries bool `breaks:"R5: replaces a conflicting entry, but keeps the entries after it" scenario:"deposed-leader" check:"log-matching" seeds:"4" knobs:"retry=2s"`
-	RestartForgetsApplied   bool `breaks:"R7: after a restart, applies entries again that are in the snapshot" scenario:"power-loss" check:"state-machine-safety" seeds:"3"`
+	RestartForgetsApplied   bool `breaks:"R7: after a restart, reapplies entries that the snapshot includes" scenario:"power-loss" check:"state-machine-safety" seeds:"3"`
 	RestartForgetsLease     bool `breaks:"R1: after a restart, votes while the leader may still have a lease" scenario:"lease-restart" check:"linearizable" seeds:"40"`
 	RenamesBeforeSync       bool `breaks:"R8: replaces the old snapshot before the new one is on disk" scenario:"power-loss" check:"persistence" seeds:"3" knobs:"snapshot-every=5"`
 	SyncsAgain              bool `breaks:"R8: retries a failed fsync and trusts the second result" scenario:"disk-errors" check:"persistence" seeds:"6"`
@@ -89,12 +89,12 @@ type mutants struct {
 	LostIsFailed            bool `breaks:"R1: reports a write as failed when its outcome is unknown" scenario:"partial-partition-off" check:"linearizable" seeds:"30"`
 	ReadsOldCommit          bool `breaks:"R1: a new leader answers reads before it has committed an entry of its term" scenario:"first-reads" check:"linearizable" seeds:"5"`
 	CountsOldHeartbeats     bool `breaks:"R1: late answers to earlier heartbeats confirm a new read" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
-	TransferKeepsLease      bool `breaks:"R1: a leader that hands over still answers reads under its lease" scenario:"lease-transfer" check:"linearizable" seeds:"5"`
+	TransferKeepsLease      bool `breaks:"R1: a leader still uses its lease for reads during a leadership transfer" scenario:"lease-transfer" check:"linearizable" seeds:"5"`
 	LeaseOnWallClock        bool `breaks:"R1: the leader measures its lease with a clock that can jump back" scenario:"lease-clock" check:"linearizable" seeds:"40"`
 	LeaseUntilDeposed       bool `breaks:"R1: a lease lasts until the leader notices that no majority answers" scenario:"lease-clock" check:"linearizable" seeds:"40"`
 	JoinsPendingRound       bool `breaks:"R1: a read shares a round of heartbeats that began before the read arrived" scenario:"late-heartbeats" check:"linearizable" seeds:"60"`
-	TermFromLog             bool `breaks:"R8: after a restart, takes its term from the last entry of the log, and has no vote" scenario:"election-power-loss" check:"persistence" seeds:"4"`
-	ReplacesOneOfTwo        bool `breaks:"R3: a cluster that has shrunk to two members replaces one of them" scenario:"last-two" check:"progress" seeds:"10"`
+	TermFromLog             bool `breaks:"R8: after a restart, takes its term from the last log entry, and forgets its vote" scenario:"election-power-loss" check:"persistence" seeds:"4"`
+	ReplacesOneOfTwo        bool `breaks:"R3: a cluster that has shrunk to two members replaces one, and can get stuck" scenario:"last-two" check:"progress" seeds:"10"`
 }
 
 // cluster is the state that the servers and clients of a run share.

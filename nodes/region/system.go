@@ -40,7 +40,7 @@ var System = &scenarios.System{
 			return []string{of(c).directory}
 		}},
 	},
-	Commands: []scenarios.Command{{Name: "failback", Help: "moves the sales to this region without a loss", Run: func(c *scenarios.Cluster, p *sim.Proc) {
+	Commands: []scenarios.Command{{Name: "failback", Help: "moves sales to this region without losing orders", Run: func(c *scenarios.Cluster, p *sim.Proc) {
 		of(c).failback = p.Node().Name()
 	}}},
 	Worlds:    worlds,
@@ -60,13 +60,13 @@ const (
 
 // settings are the knobs.
 type settings struct {
-	Prepared string        `default:"warm" draw:"cold warm warm active" choices:"cold warm active" help:"the second region: cold gets backups and must be started; warm copies each order and waits; active sells too"`
+	Prepared string        `default:"warm" draw:"cold warm warm active" choices:"cold warm active" help:"mode of the second region; cold: gets backups and must be started; warm: copies each order and stands by; active: also sells"`
 	Sync     bool          `default:"false" draw:"true false" help:"an order is acknowledged when both regions have stored it"`
 	Backup   time.Duration `default:"30s" draw:"500ms 2s" min:"100ms" help:"with prepared=cold: time between two backups"`
 	Starts   time.Duration `default:"1m" draw:"0s 1s" min:"0s" help:"with prepared=cold: time to start the servers of a region and load the backup"`
-	TTL      time.Duration `default:"30s" draw:"200ms 1s" min:"0s" help:"how long customers use an answer of dns"`
-	Silence  time.Duration `default:"10s" draw:"1s 2s" min:"1s" help:"silence after which dns declares a region lost"`
-	Lease    time.Duration `default:"5s" draw:"500ms 1s" min:"500ms" help:"how long a region may sell without hearing from dns"`
+	TTL      time.Duration `default:"30s" draw:"200ms 1s" min:"0s" help:"how long customers cache a DNS answer"`
+	Silence  time.Duration `default:"10s" draw:"1s 2s" min:"1s" help:"silence after which the node dns declares a region lost"`
+	Lease    time.Duration `default:"5s" draw:"500ms 1s" min:"500ms" help:"how long a region may sell without hearing from the node dns"`
 	Pieces   int           `default:"10000" min:"1" help:"stock of each product"`
 	Distance time.Duration `default:"40ms" draw:"5ms 40ms" min:"0s" help:"time that a message needs from one region to the other"`
 	Work     time.Duration `default:"200us" min:"0s" help:"CPU time of a region per request"`
@@ -77,7 +77,7 @@ type settings struct {
 // mutants break the rules of the protocol.
 type mutants struct {
 	NotFenced bool `breaks:"G2: a region that is cut off goes on selling after its lease has ended" scenario:"cut-off" check:"one-region" seeds:"5"`
-	KeepsTail bool `breaks:"G1: a region that comes back keeps the orders that only it has" scenario:"failback" check:"kept" seeds:"10"`
+	KeepsTail bool `breaks:"G1: a recovered region keeps orders that the other region lacks" scenario:"failback" check:"kept" seeds:"10"`
 }
 
 // counts become the measures of a run.

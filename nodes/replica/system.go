@@ -46,13 +46,13 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Ack        string        `default:"semisync" draw:"semisync semisync sync" choices:"async semisync sync" help:"a write is acknowledged when it is on disk at the primary, at k replicas too, or at all replicas"`
+	Ack        string        `default:"semisync" draw:"semisync semisync sync" choices:"async semisync sync" help:"who must have a write on disk before it is acknowledged: the primary, also k replicas, or also all replicas"`
 	K          int           `default:"1" draw:"1 1 2" min:"1" help:"number of replicas that semisync waits for"`
 	Fallback   time.Duration `default:"0s" min:"0s" help:"how long the primary waits for replicas before it acknowledges alone, as in MySQL; 0s means never"`
 	Reads      string        `default:"primary" draw:"primary any nearest" choices:"primary any nearest" help:"which server answers a read: the primary, a random one, or the nearest; replicas can be stale"`
-	Token      string        `default:"off" draw:"off wait redirect" choices:"off wait redirect" help:"sessions see their own writes: a replica that lags waits, or redirects the read to the primary"`
+	Token      string        `default:"off" draw:"off wait redirect" choices:"off wait redirect" help:"read-your-writes for sessions: a lagging replica waits to catch up, or redirects the read to the primary"`
 	Wait       time.Duration `default:"200ms" min:"1ms" help:"how long a lagging replica waits, with token=wait, before it redirects the read to the primary"`
-	Failover   string        `default:"monitors" choices:"monitors manual" help:"who promotes a new primary: monitors by majority vote, or an operator at the time in by-hand"`
+	Failover   string        `default:"monitors" choices:"monitors manual" help:"who promotes a new primary: monitors by majority vote, or an operator at the time set by the knob by-hand"`
 	Monitors   int           `default:"3" draw:"1 3 3" min:"1" max:"9" help:"number of monitors: m1, m2, ..."`
 	Quorum     int           `default:"2" draw:"1 2" min:"1" help:"number of monitors that must find the primary down before a failover starts"`
 	Ping       time.Duration `default:"200ms" min:"1ms" help:"interval between a monitor's pings to a server"`
@@ -60,7 +60,7 @@ type settings struct {
 	ByHand     time.Duration `default:"0s" min:"0s" help:"when the operator promotes a new primary, with failover=manual; 0s means never"`
 	Fencing    string        `default:"lease" choices:"none lease" help:"what stops a deposed primary: nothing (split brain), or a lease that monitors no longer renew"`
 	Lease      time.Duration `default:"1s" draw:"500ms 1s" min:"10ms" help:"how long a lease lasts; no new primary is elected before it expires"`
-	ApplyDelay time.Duration `default:"0s" min:"0s" help:"how late the last server applies writes, to guard against mistakes such as accidental deletes"`
+	ApplyDelay time.Duration `default:"0s" min:"0s" help:"delay before the last replica applies writes; guards against mistakes such as accidental deletes"`
 	LogKeep    uint64        `default:"200" draw:"5 60 200" min:"1" help:"number of log entries kept for lagging replicas; a replica further behind copies all data"`
 	Sites      int           `default:"1" min:"1" max:"9" help:"number of sites over which servers, monitors and clients are spread"`
 	Distance   time.Duration `default:"60ms" min:"0s" help:"one-way latency between two sites"`
@@ -87,8 +87,8 @@ type mutants struct {
 	RestartForgetsLease    bool `breaks:"P6: after a restart, a monitor votes while the old primary may still have a lease" scenario:"lease-restart" check:"fenced" seeds:"10"`
 	IgnoresOldTokens       bool `breaks:"P3: ignores session tokens from before a failover" scenario:"failover-sessions" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
 	AnswersAfterWait       bool `breaks:"P3: a lagging replica waits, then answers with stale data" scenario:"own-post-token" check:"read-your-writes" seeds:"10" storm:"storm-sessions"`
-	PromisesBeforeSync     bool `breaks:"P9: a server promises a new epoch before that is on its disk" scenario:"storm" check:"persistence" seeds:"10"`
-	CountsDivergentLog     bool `breaks:"P2: the primary counts a replica's log as an acknowledgement by its length, although the entries differ" scenario:"divergent-tail" check:"acknowledged-writes" seeds:"5"`
+	PromisesBeforeSync     bool `breaks:"P9: a server promises a new epoch before the promise is on its disk" scenario:"storm" check:"persistence" seeds:"10"`
+	CountsDivergentLog     bool `breaks:"P2: the primary takes the length of a replica's log as an acknowledgement, although the entries differ" scenario:"divergent-tail" check:"acknowledged-writes" seeds:"5"`
 }
 
 // counts become the measures of a run.

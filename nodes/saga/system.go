@@ -28,7 +28,7 @@ var System = &scenarios.System{
 		return names
 	},
 	Knobs: kit.Knobs[settings](),
-	Kinds: []workload.Kind{{Name: "orders", Help: "customers look how much is left, and buy", Next: func(c *workload.Client) workload.Op {
+	Kinds: []workload.Kind{{Name: "orders", Help: "customers check the stock and buy", Next: func(c *workload.Client) workload.Op {
 		if key := c.Key(); c.Reads() {
 			return workload.Op{Name: "look", Key: key}
 		} else {
@@ -60,7 +60,7 @@ const choreography = "choreography"
 
 // settings are the knobs.
 type settings struct {
-	Coordination  string        `default:"orchestration" draw:"orchestration orchestration choreography" choices:"orchestration choreography" help:"who decides on the next step: the order service, or each service when it hears of the last step"`
+	Coordination  string        `default:"orchestration" draw:"orchestration orchestration choreography" choices:"orchestration choreography" help:"who decides on the next step: the order service, or each service when it hears of the previous step"`
 	First         string        `default:"stock" draw:"stock payment" choices:"stock payment" help:"the first step of an order"`
 	Recovery      string        `default:"forward" draw:"forward backward" choices:"forward backward" help:"what a coordinator does with open sagas after a restart: go on, or cancel them"`
 	Patience      time.Duration `default:"1s" draw:"300ms 1s" min:"1ms" help:"how long a coordinator waits for a service before it cancels the order"`
@@ -75,8 +75,8 @@ type settings struct {
 // mutants break the rules of the protocol.
 type mutants struct {
 	UndoesAgain      bool `breaks:"S2: a service that is asked twice to undo a step undoes it twice" scenario:"crashes" check:"once" seeds:"20"`
-	DoesAgain        bool `breaks:"S2: a service does not recognise an order, and does its step again" scenario:"crashes" check:"once" seeds:"20"`
-	NotesLate        bool `breaks:"S1: a coordinator writes a step to its journal after the step, so a crash makes it forget that step" scenario:"backward" check:"atomic" seeds:"20"`
+	DoesAgain        bool `breaks:"S2: a service does not recognise a retried order, and repeats its step" scenario:"crashes" check:"once" seeds:"20"`
+	NotesLate        bool `breaks:"S1: a coordinator journals a step only after running it, so a crash can erase the record of the step" scenario:"backward" check:"atomic" seeds:"20"`
 	ForgetsCancelled bool `breaks:"S1: a service ignores the compensation of a step that has not arrived yet" scenario:"slow-services" check:"atomic" seeds:"20"`
 	ForgetsSagas     bool `breaks:"S3: a coordinator does not continue its open sagas after a restart" scenario:"crashes" check:"ends" seeds:"20"`
 }

@@ -73,7 +73,7 @@ type settings struct {
 // mutants break the rules of the protocol.
 type mutants struct {
 	DropsFields      bool `breaks:"V1: the old version writes documents back without the fields that it does not know" scenario:"calm" check:"kept" seeds:"5"`
-	ChangesUnit      bool `breaks:"V2: the new version stores cents in a field in which the old one expects euros" scenario:"calm" check:"understood" seeds:"5"`
+	ChangesUnit      bool `breaks:"V2: the new version stores cents in a field that the old version reads as euros" scenario:"calm" check:"understood" seeds:"5"`
 	OverwritesOthers bool `breaks:"V3: the database replaces a document that has changed since the application read it" scenario:"hot-document" check:"linearizable" seeds:"20"`
 }
 

@@ -62,8 +62,8 @@ type mutants struct {
 	ObeysOldPrimaries      bool `breaks:"S1: a copy accepts writes of a primary that was replaced" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
 	PromotesAnyCopy        bool `breaks:"S1: a server without all documents can become a primary" scenario:"last-copy" check:"acknowledged-writes" seeds:"20"`
 	FollowsTwoMasters      bool `breaks:"S1: a server that sees both sides of a partition obeys a master on each side" scenario:"bridge" check:"acknowledged-writes" seeds:"20"`
-	IgnoresRivals          bool `breaks:"progress: a server ignores the higher terms of candidates that it rejects, so it never wins their votes" scenario:"rivals" check:"objectives" seeds:"5"`
-	AcknowledgesUnreported bool `breaks:"S1: a copy misses a write, and the primary acknowledges it before the master has removed that copy" scenario:"storm" check:"acknowledged-writes" seeds:"20"`
+	IgnoresRivals          bool `breaks:"progress: a server does not adopt the higher term of a candidate that it rejects, so it never wins that candidate's vote" scenario:"rivals" check:"objectives" seeds:"5"`
+	AcknowledgesUnreported bool `breaks:"S1: the primary acknowledges a write that a copy missed, before the master has removed that copy" scenario:"storm" check:"acknowledged-writes" seeds:"20"`
 	ForgetsOwnVote         bool `breaks:"S1: a candidate does not remember its vote for itself, and can vote for a rival in the same term" scenario:"twin-candidates" check:"acknowledged-writes" seeds:"100"`
 }
 

@@ -48,9 +48,9 @@ var System = &scenarios.System{
 type settings struct {
 	Shards  int           `default:"3" draw:"1 2 3" min:"1" help:"number of shards at first; the other servers are empty"`
 	Grow    time.Duration `default:"0s" draw:"500ms 2s 4s" min:"0s" help:"when an operator spreads the rows over all servers; 0s means never"`
-	By      string        `default:"jump" draw:"jump modulo tenant time region" choices:"jump modulo tenant time region" help:"what decides on which shard a row is: two hashes of its key, its customer, its age, or its region"`
+	By      string        `default:"jump" draw:"jump modulo tenant time region" choices:"jump modulo tenant time region" help:"how a row is assigned to a shard: by a hash of its key (jump or modulo), by customer, by age, or by region"`
 	Regions int           `default:"2" min:"1" max:"4" help:"with by=region: number of regions; servers and rows belong to eu, us, asia and africa in turn"`
-	Pause   time.Duration `default:"5ms" draw:"0s 50ms 300ms" min:"0s" help:"pause between two batches of rows that move, so that clients are not slowed down"`
+	Pause   time.Duration `default:"5ms" draw:"0s 50ms 300ms" min:"0s" help:"pause between batches of migrated rows, so that clients are not slowed down"`
 	Work    time.Duration `default:"200us" min:"0s" help:"CPU time of a server per request"`
 	Fsync   time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Timeout time.Duration `default:"300ms" min:"1ms" help:"how long a request to a shard may take"`
@@ -59,9 +59,9 @@ type settings struct {
 // mutants break the rules of the protocol.
 type mutants struct {
 	TrustsDoubleWrites bool `breaks:"S2: a row is not copied again if its write to the new shard has failed" scenario:"grow-crashes" check:"linearizable" seeds:"20"`
-	ReadsUnsynced      bool `breaks:"S1: a read returns a row that is not on the disk yet, and a crash takes it back" scenario:"power-loss" check:"linearizable" seeds:"20"`
+	ReadsUnsynced      bool `breaks:"S1: a read returns a row that is not on the disk yet, and a crash then loses the row" scenario:"power-loss" check:"linearizable" seeds:"20"`
 	GrowsAcrossRegions bool `breaks:"S3: a new shard takes rows of all regions" scenario:"regions" check:"residency" seeds:"3" knobs:"by=region"`
-	SealsEarly         bool `breaks:"S2: clients use the new shards before all rows are there" scenario:"grow" check:"linearizable" seeds:"20"`
+	SealsEarly         bool `breaks:"S2: clients use the new shards before all rows are copied" scenario:"grow" check:"linearizable" seeds:"20"`
 }
 
 // counts become the measures of a run.

@@ -23,7 +23,7 @@ var System = &scenarios.System{
 	Doc:   scenarios.DocText(texts),
 	Nodes: 4,
 	Knobs: kit.Knobs[settings](),
-	Kinds: []workload.Kind{{Name: "predictions", Help: "clients ask for predictions of the newest checkpoint", Next: func(c *workload.Client) workload.Op {
+	Kinds: []workload.Kind{{Name: "predictions", Help: "clients request predictions from the newest checkpoint", Next: func(c *workload.Client) workload.Op {
 		return workload.Op{Name: "predict", Key: c.Key(), Input: checker.Int(int64(c.Rand.IntN(1000)))}
 	}}},
 	Checks: []scenarios.Check{{Name: "exact", Claim: "each checkpoint equals that of a training without failures",

@@ -45,15 +45,15 @@ var System = &scenarios.System{
 // settings are the knobs.
 type settings struct {
 	Level      string        `default:"serializable" choices:"serializable strict-serializable" help:"the isolation level that is checked; only serializable is guaranteed"`
-	Commit     string        `default:"parallel" draw:"parallel parallel sequential" choices:"parallel sequential" help:"a transaction writes its record while its intents are replicated, or afterwards"`
-	CommitWait bool          `default:"false" help:"before it answers, a gateway waits for max-offset, so that every clock has passed the commit, as Spanner does"`
+	Commit     string        `default:"parallel" draw:"parallel parallel sequential" choices:"parallel sequential" help:"whether a transaction writes its record while its intents replicate, or afterwards"`
+	CommitWait bool          `default:"false" help:"a gateway delays its answer by max-offset, so that every clock has passed the commit timestamp, as in Spanner"`
 	MaxOffset  time.Duration `default:"500ms" min:"0s" help:"the largest difference between two clocks that the servers expect"`
 	Lease      time.Duration `default:"3s" draw:"1500ms 1500ms 3s" min:"10ms" help:"how long a lease lasts; must be above max-offset"`
-	SplitAt    int           `default:"8" draw:"2 8" min:"1" help:"a range with more keys is split"`
+	SplitAt    int           `default:"8" draw:"2 8" min:"1" help:"number of keys above which a range is split"`
 	Move       time.Duration `default:"0s" draw:"0s 100ms 300ms 1s" min:"0s" help:"interval at which a leaseholder moves a random replica, or its lease; 0s means never"`
 	Replicas   int           `default:"3" min:"1" help:"number of replicas of each range"`
 	Heartbeat  time.Duration `default:"100ms" draw:"30ms 100ms" min:"1ms" help:"interval between the heartbeats of a leader"`
-	Patience   time.Duration `default:"500ms" min:"10ms" help:"timeout for the leader; a replica starts an election after one to two times this long"`
+	Patience   time.Duration `default:"500ms" min:"10ms" help:"election timeout; a replica starts an election if the leader is silent for 1 to 2 times this long"`
 	Work       time.Duration `default:"20us" min:"0s" help:"CPU time of a server per request"`
 	Fsync      time.Duration `default:"1ms" draw:"1ms 5ms 20ms" min:"1us" help:"how long an fsync takes"`
 	Retry      time.Duration `default:"300ms" min:"1ms" help:"how long a server waits for an answer before it asks again"`
@@ -63,14 +63,14 @@ type settings struct {
 type mutants struct {
 	CommitsUnproven         bool `breaks:"T1: a transaction commits without waiting for its intents" scenario:"moves" check:"isolated" seeds:"5"`
 	RecoversBlindly         bool `breaks:"T1: recovery treats an intent that is already resolved as never written" scenario:"crashes" check:"isolated" seeds:"20"`
-	ForgetsReads            bool `breaks:"T1: a transaction writes a key with an older timestamp than another one's read of it" scenario:"clocks" check:"isolated" seeds:"5"`
-	SkipsRefresh            bool `breaks:"T1: a transaction commits at a later timestamp than its reads, and does not check them again" scenario:"clocks" check:"isolated" seeds:"5"`
-	SkipsLostIntent         bool `breaks:"T1: a transaction's next write of a key does not notice that its previous write was lost" scenario:"lease-changes" check:"isolated" seeds:"20"`
+	ForgetsReads            bool `breaks:"T1: a transaction writes a key at a timestamp before another transaction's read of that key" scenario:"clocks" check:"isolated" seeds:"5"`
+	SkipsRefresh            bool `breaks:"T1: a transaction commits at a later timestamp than its reads, without rechecking those reads" scenario:"clocks" check:"isolated" seeds:"5"`
+	SkipsLostIntent         bool `breaks:"T1: a transaction writes a key again without noticing that its previous write was lost" scenario:"lease-changes" check:"isolated" seeds:"20"`
 	IgnoresUncertainty      bool `breaks:"T2: a read ignores values whose timestamps are up to max-offset after its own" scenario:"clocks" check:"linearizable-keys" seeds:"5"`
 	IgnoresExpiry           bool `breaks:"T2: a leaseholder answers after its lease has expired" scenario:"isolated-leaseholder" check:"linearizable-keys" seeds:"10"`
 	ResumesLease            bool `breaks:"T1: a restarted server uses the lease in its log, although it has forgotten its reads and latches" scenario:"quick-restarts" check:"isolated" seeds:"60"`
-	RepeatsCommitted        bool `breaks:"T1: a gateway that misses an intent starts again, although others may have committed the transaction" scenario:"overtaken-commit" check:"isolated" seeds:"20" storm:"storm-clocks"`
-	LeaseForgetsReads       bool `breaks:"T1: a new leaseholder accepts writes with timestamps before reads that its predecessor answered" scenario:"moving-reads" check:"isolated" seeds:"10"`
+	RepeatsCommitted        bool `breaks:"T1: a gateway finds an intent missing and restarts the transaction, although it may already be committed" scenario:"overtaken-commit" check:"isolated" seeds:"20" storm:"storm-clocks"`
+	LeaseForgetsReads       bool `breaks:"T1: a new leaseholder accepts writes that are older than reads served by the previous leaseholder" scenario:"moving-reads" check:"isolated" seeds:"10"`
 	IgnoresUncertainIntents bool `breaks:"T2: a read ignores intents whose timestamps are up to max-offset after its own" scenario:"clocks" check:"linearizable-keys" seeds:"20" knobs:"fsync=30ms"`
 }
 

@@ -54,10 +54,10 @@ var System = &scenarios.System{
 
 // settings are the knobs.
 type settings struct {
-	Reads   string        `default:"local" draw:"local ordered" choices:"local ordered" help:"a server answers reads from its own state, which can be old, or has them ordered like writes"`
+	Reads   string        `default:"local" draw:"local ordered" choices:"local ordered" help:"local: a server answers reads from its own state, which can be stale; ordered: reads are ordered like writes"`
 	Session time.Duration `default:"2s" draw:"200ms 500ms 2s" min:"100ms" help:"silence after which a session expires and its locks are released"`
-	Fencing bool          `default:"true" help:"the resource behind a lock refuses holders that are older than the last one"`
-	Herd    bool          `default:"false" draw:"false true" help:"clients that wait for a lock all watch its holder, instead of the client before them"`
+	Fencing bool          `default:"true" help:"the resource behind a lock rejects fencing tokens older than the newest that it has seen"`
+	Herd    bool          `default:"false" draw:"false true" help:"clients that wait for a lock all watch its holder, instead of their predecessor in the queue"`
 	Tick    time.Duration `default:"100ms" min:"1ms" help:"interval between heartbeats, and timeout in elections; must exceed two round trips"`
 	Silence time.Duration `default:"400ms" min:"10ms" help:"silence after which a follower and its leader disconnect"`
 	LogKeep uint64        `default:"200" draw:"1 5 60" min:"1" help:"number of log entries kept for servers that are behind; a server further behind copies all data"`
@@ -67,15 +67,15 @@ type settings struct {
 
 // mutants break the rules of the protocol.
 type mutants struct {
-	KeepsExtraEntries      bool `breaks:"Z3: a server with entries that the leader lacks joins late and keeps them (ZOOKEEPER-1154)" scenario:"late-joiner" check:"total-order" seeds:"20"`
+	KeepsExtraEntries      bool `breaks:"Z3: a server that joins late keeps entries that the leader lacks (ZOOKEEPER-1154)" scenario:"late-joiner" check:"total-order" seeds:"20"`
 	AcknowledgesBeforeSync bool `breaks:"Z5: a follower acknowledges entries before they are on its disk" scenario:"power-loss" check:"persistence" seeds:"20" knobs:"fsync=10ms"`
 	RefusesWinner          bool `breaks:"Z8: a server that has voted for a losing candidate never follows the winner" scenario:"rival-candidates" check:"catch-up" seeds:"20"`
-	StrandsFollowers       bool `breaks:"Z8: a connected follower that falls behind the kept log gets no copy" scenario:"slow-follower" check:"catch-up" seeds:"5" knobs:"log-keep=5"`
+	StrandsFollowers       bool `breaks:"Z8: a connected follower gets no snapshot when it needs entries that the leader has discarded" scenario:"slow-follower" check:"catch-up" seeds:"5" knobs:"log-keep=5"`
 	IgnoresTokens          bool `breaks:"Z9: the resource does not compare fencing tokens" scenario:"paused-holder-fenced" check:"one-writer" seeds:"10" storm:"storm-locks"`
 	ForgetsTokens          bool `breaks:"Z9: the resource forgets the newest token when it restarts" scenario:"resource-restarts" check:"one-writer" seeds:"20" storm:"storm-locks"`
 	LeavesOrphans          bool `breaks:"progress: a client does not learn that its key was created, so that key blocks the lock" scenario:"lock-lost-answer" check:"progress" seeds:"5" storm:"storm-locks"`
 	CommitsInherited       bool `breaks:"Z4: a new leader commits its old entries before a majority has them (ZOOKEEPER-3911)" scenario:"brief-leader" check:"leader-completeness" seeds:"5"`
-	AcknowledgesHistory    bool `breaks:"Z5: a follower acknowledges the history of a new leader before it is on its disk (ZOOKEEPER-4646)" scenario:"storm" check:"persistence" seeds:"40"`
+	AcknowledgesHistory    bool `breaks:"Z5: a follower acknowledges the history of a new leader before saving it to disk (ZOOKEEPER-4646)" scenario:"storm" check:"persistence" seeds:"40"`
 	CountsOldEntries       bool `breaks:"Z4: a leader commits entries of older epochs by counting their copies (Ongaro, section 3.6.2)" scenario:"half-a-history" check:"leader-completeness" seeds:"3"`
 	ComparesLengths        bool `breaks:"Z4: an election prefers the longest log, whatever its epochs" scenario:"storm" check:"leader-completeness" seeds:"40"`
 }

@@ -19,12 +19,12 @@ const ControlPlane = "control-plane"
 // Config says how quickly the parts of Kubernetes react.
 type Config struct {
 	Machines  int           `default:"3" min:"1" max:"100" help:"number of machines that run pods"`
-	Sync      time.Duration `default:"500ms" min:"10ms" help:"time between the reports of a machine, and between the decisions of the control plane"`
+	Sync      time.Duration `default:"500ms" min:"10ms" help:"interval at which machines report and the control plane makes decisions"`
 	Readiness time.Duration `default:"10s" min:"100ms" help:"time between two probes that ask whether a pod is ready"`
 	Grace     time.Duration `default:"50s" min:"1s" help:"silence after which a machine counts as lost"`
 	Evict     time.Duration `default:"5m" min:"0s" help:"time after which the pods of a lost machine are replaced"`
 	Window    time.Duration `default:"5m" min:"0s" help:"how long pods must be unneeded before the autoscaler removes them"`
-	Lag       time.Duration `default:"0s" min:"0s" help:"time until proxies follow a change of the endpoints; rounded up to sync"`
+	Lag       time.Duration `default:"0s" min:"0s" help:"time until proxies see changed endpoints; rounded up to a multiple of sync"`
 }
 
 // Deployment is a program, and the number of pods that should run it.
