@@ -92,7 +92,7 @@ lasts from a fault until clients are served well again. It harms clients if it b
 	s.registerChanges(c)
 	c.Flags().DurationVar(&s.length, "for", 0, "`TIME` run for this virtual time, such as 30m, instead of that of the scenario")
 	c.Flags().DurationVar(&a.every, "every", time.Second, "`TIME` virtual time between two scrapes, and between two evaluations of a group without an interval")
-	c.Flags().StringArrayVar(&a.limits, "objective", alerts.Objectives, "`OBJECTIVE` what clients must get, or else an incident harms them; can be repeated")
+	c.Flags().StringArrayVar(&a.limits, "objective", alerts.Objectives, "`OBJECTIVE` an incident counts as harmful if it breaks this objective; can be repeated")
 	c.Flags().StringArrayVar(&a.labels, "target-label", nil, "`NAME=VALUE` a label that your Prometheus gives to all scraped series, such as namespace=shop; can be repeated")
 	c.Flags().StringVar(&test, "test", "", "`FILE` write the run as a unit test for promtool test rules")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the results as JSON")

@@ -29,8 +29,8 @@ func (p program) compareCommand() *cobra.Command {
 reads and lost writes side by side. Every combination runs with the same seeds. Latencies cover
 all runs together. Outages and ages are the longest of any run, and other numbers are means.
 The text above the table mentions only differences that the spread of the seeds does not
-explain. A name without a system, such as partition, stands for the scenarios of all systems that have
-it. The exit code is 0 even if checks fail.`,
+explain. A name without a system, such as partition, selects the scenario with that name in every
+system. The exit code is 0 even if checks fail.`,
 		Example: p.examples(
 			example{"compare raft/minority-leader --knob reads=quorum,lease,local", "what consistent reads cost"},
 			example{"compare partition --seeds 20", "the same partition on every store"},

@@ -22,8 +22,9 @@ func (p program) crashpointsCommand() *cobra.Command {
 		Use:   "crashpoints SCENARIO",
 		Short: "cut the power at each disk operation in turn",
 		Long: `Repeat one run with a power loss after each disk operation of a server in turn: each creation, write,
-truncation, sync, rename and removal. Further points are just before each sync ends, and at the end.
-The server boots 10ms later. The seed decides which unsynced data survives, so other seeds can find more.
+truncation, sync, rename and removal. Power is also cut just before each sync completes, and when
+the run ends. The server boots 10ms later. The seed decides which unsynced data survives, so other
+seeds can find more.
 --for shortens the run. Ctrl-C prints the results so far.`,
 		Example:           p.examples(example{"crashpoints echo/calm --for 1s --mutant unsynced", ""}),
 		Args:              p.scenario,

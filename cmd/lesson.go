@@ -32,8 +32,8 @@ func (p program) lessonCommand() *cobra.Command {
 		Long: `Play a lesson: it asks a question, runs a scenario, and shows the answer with its numbers. Without a
 name, list the lessons. NAME is a title, a subject such as paxos, or the path of a scenario file with a lesson.
 
-A lesson ends with a line that has the answers. Collect these lines in a file, each with a name before it, to
-grade a class. If the lesson has a file of its own, name the file, too.`,
+A lesson ends with a line that has the answers. To grade a class, collect these lines in a file,
+each after its student's name. If the lesson comes from a scenario file, pass that file too.`,
 		Example: p.examples(
 			example{"lesson stale read", ""},
 			example{"lesson --grade class.csv", "grade lines such as Ada,stale read,3,2"},

@@ -29,8 +29,8 @@ a name, replay all.
 
 The runs are models of the pattern behind an outage, not of the systems that failed. Some settings were
 chosen so that a number fits. Such numbers are marked, and prove nothing. A number that a run without
-faults also meets is marked as a control. One that follows from an input, such as the length of a fault,
-is marked as given.`,
+faults also meets is marked as a control. A number that follows from an input, such as the length of
+a fault, is marked as given.`,
 		Example: p.examples(
 			example{"museum --seeds 20", ""},
 			example{"museum replica/redis-2013", "one of them"},

@@ -18,11 +18,11 @@ func (p program) oddsCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "odds SCENARIO",
-		Short: "find the time at which a failing run was lost",
-		Long: `Find the time at which a failing run was lost. From several points, the run continues in many other
-ways: with the same faults, but with other latencies, timeouts and requests. Where the share of failing futures
-jumps, the run was lost. The points are its start, its faults and its milestones, and only those near the jump
-are tried.`,
+		Short: "find the time at which a failure became inevitable",
+		Long: `Find the time at which a failure became inevitable. Orrery branches the run into many
+futures at several points. Each future has the same faults, but other latencies, timeouts and
+requests. The run was lost at the point where the share of failing futures jumps. The candidate
+points are the run's start, faults and milestones. Only points near the jump are tried.`,
 		Example: p.examples(
 			example{"odds raft/minority-leader --seed 2 --mutant reads-without-quorum", ""},
 		),

@@ -34,9 +34,9 @@ Only runs that could have failed count: their faults had an effect, and a check 
 Other seeds are replaced. Each claim of the file, such as a step of a user, a query or an assertion, must
 be tested in some run. The result lists the workload, the faults and the checks that it covers.
 
-A proof of your own programs then tests its scenario. A few more runs get known faults: a lost write,
-a request that runs twice, a stale read, and syncs that do nothing. The result says which of them the
-checks noticed. These controls do not change the exit code.
+After a proof of your own programs, Orrery tests whether the scenario can catch bugs. A few more
+runs get planted faults: a lost write, a request that runs twice, a stale read, and syncs that do
+nothing. The result says which of them the checks noticed. These controls do not change the exit code.
 
 The scenario can be a saved failure. Its seed runs first, and must not fail any more.`,
 		Example: p.examples(

@@ -26,11 +26,11 @@ func (p program) risksCommand() *cobra.Command {
 		Use:   "risks SCENARIO",
 		Short: "rank what breaks an application first",
 		Long: `Make each service and each call of an application dead, slow and failing in turn, and raise
-the load. Rank these experiments by their harm to users, and mark those that outlast their
+the load. Rank these experiments by their harm to users, and mark those whose harm outlasts the
 fault. The scenario's own faults are left out.
 
-Each experiment must meet the scenario's objectives, except those for fixed times, and its
-safety checks. Otherwise the exit code is 1. Ctrl-C prints the results so far.`,
+Each experiment must meet the scenario's safety checks and objectives, except objectives with a time
+range. Otherwise the exit code is 1. Ctrl-C prints the results so far.`,
 		Example: p.examples(
 			example{"risks app/shop", "try everything"},
 			example{"risks shop.yaml --only one-dead", "does it survive the loss of any replica?"},

@@ -44,7 +44,7 @@ func (s *settings) registerRun(c *cobra.Command) {
 	s.registerChanges(c)
 	s.registerUntil(c)
 	c.Flags().DurationVar(&s.length, "for", 0, "`TIME` run for this virtual time, such as 24h, instead of that of the scenario")
-	c.Flags().BoolVar(&s.calm, "no-faults", false, "leave out the scenario's own faults, and its objectives for fixed times")
+	c.Flags().BoolVar(&s.calm, "no-faults", false, "leave out the scenario's own faults, and objectives with a time range")
 }
 
 func (s *settings) registerSeed(c *cobra.Command) {
@@ -191,7 +191,7 @@ If the seed of a saved failure no longer fails, at least 300 other seeds are tri
 
 func registerStrict(c *cobra.Command, strict *bool) {
 	c.Flags().BoolVar(strict, "strict", false, "fail if a file has warnings or an untested claim, or a fault was skipped or had no effect; "+
-		"a storm may skip half of its actions, and 1 in 50 of the others may have no effect, or half if it is dense")
+		"a storm may skip half of its actions; of the rest, 1 in 50 may have no effect (half, in a dense storm)")
 }
 
 // output says where the results of a run go.

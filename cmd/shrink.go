@@ -36,7 +36,7 @@ faults, fewer servers, clients and operations, and an earlier end. Ctrl-C stops 
 smallest run so far.
 
 The result is a scenario file in ` + savedIn + `, and orrery run repeats the failure from it.
-The tests of a system run the files in its package first, so the failure becomes a regression test.`,
+A system's tests begin by running the files saved in its package, so the failure becomes a regression test.`,
 		Example: p.examples(
 			example{"shrink raft/minority-leader --seed 2 --mutant reads-without-quorum", ""},
 		),
@@ -66,7 +66,7 @@ The tests of a system run the files in its package first, so the failure becomes
 	s.registerSeed(c)
 	s.registerChanges(c)
 	c.Flags().StringVar(&config.Check, "check", "", "`NAME` the check that must still fail, or crashed or stuck (default: the first that fails)")
-	c.Flags().IntVar(&config.Runs, "runs", shrink.DefaultRuns, "`N` the maximum number of runs; without this flag, many faults get more")
+	c.Flags().IntVar(&config.Runs, "runs", shrink.DefaultRuns, "`N` the maximum number of runs; the default grows if there are many faults")
 	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` where to write the result (default: a new file in "+savedIn+")")
 	c.Flags().BoolVar(&asJSON, "json", false, "print the result as JSON")
 	return c

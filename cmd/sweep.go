@@ -35,9 +35,9 @@ func (p program) sweepCommand() *cobra.Command {
 		Use:   "sweep SCENARIO",
 		Short: "run a scenario with many seeds",
 		Long: `Run a scenario with many seeds, on all cores, and list the seeds that did not end as expected,
-grouped by cause. Seeds whose checks had no chance to fail are listed apart. They fail the sweep if they
-are the majority. It also lists rules that were breached without a failure, and assertions that no seed
-reached. With --strict, such an assertion fails the sweep.
+grouped by cause. Seeds whose checks had no chance to fail are listed separately. If most seeds are
+like that, the sweep fails. The sweep also lists rules that were breached without a failure, and
+assertions that no seed reached. With --strict, such an assertion fails the sweep.
 Ctrl-C stops early and prints the results so far; --resume continues, even after a crash or a power
 loss. One seed in 20 runs twice, to verify that runs repeat exactly.`,
 		Example: p.examples(

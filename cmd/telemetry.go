@@ -46,12 +46,12 @@ func (t *telemetryFlags) register(c *cobra.Command) {
 	flagGroup(c, "Traces, metrics and logs", func(f *pflag.FlagSet) {
 		f.StringVar(&t.file, "traces", "", "`FILE` write traces, as .otlp.json, .jaeger.json or .zipkin.json")
 		f.StringVar(&t.sample, "sample", "all", "`WHICH` which traces to export: all, failed, violation, slow:100ms, or a share such as 0.1; several with commas")
-		f.StringVar(&t.profile, "profile", "", "`FILE` write on which requests the nodes spent CPU time, for go tool pprof")
+		f.StringVar(&t.profile, "profile", "", "`FILE` write a profile of the nodes' CPU time by request, for go tool pprof")
 		t.metrics.register(f)
 		t.log.register(f)
 		f.StringVar(&t.collector, "otlp", "", "`URL` send telemetry to a collector such as Jaeger: http://127.0.0.1:4318 or grpc://127.0.0.1:4317")
 		f.StringSliceVar(&t.signals, "otlp-signals", signals[:1], "`WHAT` what to send there: traces, metrics, logs; several with commas")
-		f.StringVar(&t.date, "epoch", "", "`DATE` when the run began, in traces, metrics and logs: 2026-12-24T18:00:00Z, or now if it ends now (default 2000-01-01T00:00:00Z)")
+		f.StringVar(&t.date, "epoch", "", "`DATE` when the run began, in traces, metrics and logs: 2026-12-24T18:00:00Z, or now to end it at the present time (default 2000-01-01T00:00:00Z)")
 	})
 }
 

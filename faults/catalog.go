@@ -49,7 +49,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "majority-ring", Syntax: "majority-ring <nodes>", Example: "at 5s for 5s: majority-ring all",
-		Doc:  "Lets each of 4 or more nodes reach only a majority, a different one for each node: its neighbours in a ring, in the order written. Jepsen calls this majorities-ring.",
+		Doc:  "Arranges at least 4 nodes in a ring, in the order written. Each node reaches only its nearest neighbours, which form a majority with it. Jepsen calls this majorities-ring.",
 		Undo: "all nodes reach each other again", resolve: linksAcrossRing, apply: cut, affects: serverMessages,
 	},
 	{
@@ -105,24 +105,24 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "drop message", Syntax: "drop message [<nth>] <kind> from <node> to <node>", Example: "at 5s: drop message 3rd Vote from n1 to n2",
-		Doc:     "Loses one message in flight, or waits until it is sent. A datagram is gone; calls and streams resend after a timeout.",
+		Doc:     "Drops one message, now or as soon as it is sent. A datagram is gone; calls and streams resend after a timeout.",
 		Instant: true, apply: dropMessage,
 	},
 	{
 		Name: "deliver message", Syntax: "deliver message [<nth>] <kind> from <node> to <node>",
 		Example: "at 5s: deliver message 3rd Vote from n1 to n2",
-		Doc:     "Delivers one message in flight now, even if a link holds it back, or waits until it is sent.",
+		Doc:     "Delivers one message now, or as soon as it is sent, even if a link holds it back.",
 		Instant: true, apply: deliverMessage,
 	},
 	{
 		Name: "hold message", Syntax: "hold message [<nth>] <kind> from <node> to <node>",
 		Example: "at 5s for 2s: hold message 3rd Vote from n1 to n2",
-		Doc:     "Holds back one message in flight, or waits until it is sent. On a stream, everything sent after it waits too.",
+		Doc:     "Holds back one message, now or as soon as it is sent. On a stream, everything sent after it waits too.",
 		Undo:    "the message continues, and arrives at once if it is late", apply: holdMessage,
 	},
 	{
 		Name: "lookup-failure", Syntax: "lookup-failure <links>", Example: "at 5s for 5s: lookup-failure n1 -> n2",
-		Doc:  "DNS failure: with a -> b, a cannot resolve the name of b, and with a alone, a resolves no name. New calls fail with \"no such host\", and other messages are lost. Replies and open connections still work.",
+		Doc:  "DNS failure: with n1 -> n2, n1 cannot resolve the name of n2. With only n1, that node cannot resolve any name. New calls fail with \"no such host\", and other messages are lost. Replies and open connections still work.",
 		Undo: "names can be resolved again", resolve: outgoingLinks, apply: failLookups, affects: lookups,
 	},
 
@@ -142,7 +142,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "request delay", Syntax: "request delay <duration> <requests> <nodes>", Example: "at 5s for 5s: request delay 100ms * n1",
-		Doc:  "Holds back the requests with this name for this duration before the node's program receives them. The name can be a pattern, or * for all requests.",
+		Doc:  "Delays the named requests by this duration, before the node's program receives them. The name can be a pattern, or * for all requests.",
 		Undo: "requests arrive at once again", apply: intercept(func(a *Action) sim.Interception { return sim.Interception{Delay: a.Amounts[0].Duration()} }), affects: calls,
 	},
 	{
@@ -189,7 +189,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "out-of-memory", Syntax: "out-of-memory <count> <nodes>", Example: "at 5s for 5s: out-of-memory 1 n1",
-		Doc:  "Limits the node's memory to this many requests at a time. If one more arrives, the kernel kills the program, like Linux's OOM killer. A limited queue prevents it.",
+		Doc:  "Limits the node's memory to this many requests at a time. If one more arrives, the kernel kills the program, like Linux's OOM killer. A bounded queue can prevent the kill.",
 		Undo: "there is enough memory, and a program that was killed starts again", apply: limitMemory, affects: oomKills,
 	},
 	{
@@ -229,12 +229,12 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "stall", Syntax: "stall <duration> <nodes>", Example: "at 5s for 5s: stall 100ms n1",
-		Doc:  "Lets goroutines of a compiled Go program wait up to this long at random locks, channels and atomic variables, so that others overtake them.",
+		Doc:  "Delays goroutines of a compiled Go program by up to this duration, at random locks, channels and atomic variables. Other goroutines can then overtake them.",
 		Undo: "goroutines stall only as the knob stalls says", apply: stall, affects: stalls,
 	},
 	{
 		Name: "stall line", Syntax: "stall line <line> <duration> <nodes>", Example: "at 5s for 5s: stall line main.go:17 5ms n1",
-		Doc:  "Lets every goroutine of a compiled Go program wait this long at the locks, channels and atomic variables of this line. Without a number, that applies to all lines of the file.",
+		Doc:  "Delays every goroutine of a compiled Go program by this duration, at the locks, channels and atomic variables on this source line. Without a line number, the fault covers the whole file.",
 		Undo: "goroutines pass the line at once", apply: stall, affects: stalls,
 	},
 	{
@@ -322,7 +322,7 @@ var Catalog = withForms([]Entry{
 	},
 	{
 		Name: "disk torn-write", Syntax: "disk torn-write <percentage> <nodes>", Example: "at 5s for 5s: disk torn-write 50% n1 and crash n1",
-		Doc:  "Tears this share of the unsynced sectors that reach the disk in a crash: their first bytes are new, the others old.",
+		Doc:  "In a crash, some unsynced sectors still reach the disk. This fault tears this share of those sectors: their first bytes are new, and the rest are old.",
 		Undo: "no more sectors are torn", apply: degradeDisk(func(a Amount) sim.DiskFault { return sim.DiskFault{Torn: a.Float()} }), affects: powerLosses,
 	},
 	{

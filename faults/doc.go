@@ -85,11 +85,10 @@
 //	                         use their disk, for a cut those that exchange messages
 //	n1&active                n1, if the action can affect it
 //
-// Random nodes are different from the nodes that the action selects otherwise, if there are
-// enough.
+// A random selection avoids the nodes that the action already selects, if enough other nodes remain.
 //
-// A move acts on one message. It names the kind, the sender and the receiver, and counts such
-// messages from the beginning of the run. Without a count, it means the next one:
+// A move is a fault that acts on one message. It names the message's kind, sender and receiver. A count such as
+// "3rd" starts at the beginning of the run. Without a count, the move acts on the next such message:
 //
 //	at 5s: drop message 3rd Vote from n1 to n2
 //	at 5s for 2s: hold message Vote from n1 to n2

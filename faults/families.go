@@ -102,7 +102,7 @@ var Families = []Family{
 		{mayDamageDisks, drawDamage("disk bit-rot", Amount{Count, 1})},
 		{mayDamageDisks, drawDamage("disk sync-lies")},
 	}},
-	{"operator", "commands of operators, such as add-member; only in storms that list this family, or if a dense world allows them", "", []variant{
+	{"operator", "commands of operators, such as add-member; only if the storm lists this family, or a dense storm's settings allow them", "", []variant{
 		{mayCommand, drawCommand},
 	}},
 }

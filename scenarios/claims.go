@@ -21,11 +21,11 @@ type Claim struct {
 	Chances int    `json:"chances"`         // since the clients started, see [Run.Chances]
 	Runs    int    `json:"runs,omitempty"`  // in a sweep, those with a chance
 
-	Unseen int `json:"unseen,omitempty"` // runs in which the system may have broken it where the check could not look
+	Unseen int `json:"unseen,omitempty"` // runs in which the check could have missed a violation of the claim
 
 	// These are empty if the claim had a chance.
-	Reason string `json:"reason,omitempty"` // why it had none
-	Tried  bool   `json:"tried,omitempty"`  // clients tried in vain to test it, so the run is not ok
+	Reason string `json:"reason,omitempty"` // why the claim had no chance to fail
+	Tried  bool   `json:"tried,omitempty"`  // clients tried to test the claim but could not, so the run is not ok
 	Seed   uint64 `json:"seed,omitempty"`   // in a sweep, the one that Reason is about
 }
 

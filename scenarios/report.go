@@ -48,7 +48,7 @@ type Report struct {
 	Hits     []faults.Hit  `json:"fault_hits,omitempty"`     // what each fault has hit
 	Untested []string      `json:"untested,omitempty"`       // what the run could not have shown
 	Outage   time.Duration `json:"outage_ns"`                // time in which operations failed and none succeeded, see [Gap]
-	Longest  time.Duration `json:"longest_outage_ns"`        // without an answer between
+	Longest  time.Duration `json:"longest_outage_ns"`        // the longest single outage
 	Outages  []Period      `json:"outages,omitempty"`
 	Errors   []ErrorCount  `json:"errors,omitempty"`      // of operations, the most frequent first
 	Lost     *int          `json:"lost_writes,omitempty"` // acknowledged writes that are gone at the end; nil if that is unknown

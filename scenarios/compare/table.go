@@ -28,7 +28,7 @@ type Table struct {
 	formerTable
 
 	Workloads    []string                 `json:"workloads"`              // of the Scenarios, in the same order
-	Replacements []*scenarios.Replacement `json:"replacements,omitempty"` // earlier files that ran instead of present ones
+	Replacements []*scenarios.Replacement `json:"replacements,omitempty"` // older versions of built-in scenarios that ran instead of the current versions
 	Notes        []string                 `json:"notes,omitempty"`        // what does not run, and faults without any effect
 
 	caveat  string // what else can explain a difference

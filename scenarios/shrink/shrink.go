@@ -70,7 +70,7 @@ type Progress struct {
 // Size is the size of a run.
 type Size struct {
 	Faults  int           `json:"faults"` // in the schedule
-	Acts    int           `json:"acts"`   // that they led to
+	Acts    int           `json:"acts"`   // the number of actions that these faults caused
 	Nodes   int           `json:"nodes"`  // servers
 	Clients int           `json:"clients"`
 	Keys    int           `json:"keys"`
