@@ -148,8 +148,9 @@
 //	Sign{Identity}                            asks for a certificate
 //	Admit{Client}                             asks the counter of a rate limit that replicas share
 //
-// A replica that rejects a request answers ErrOverloaded, ErrLimited or ErrTooLate. A request that
-// fails later is answered by a Failure, which names the request where the failure began.
+// A replica that rejects a request answers ErrOverloaded, ErrLimited or ErrTooLate. If a replica
+// accepts a request and cannot complete it, it answers with a Failure. That answer names the first
+// request that failed in the chain of calls.
 //
 // # What it survives
 //

@@ -103,7 +103,7 @@ var Fields = []Field{
 
 	{"storm.budget", Required, "what the system claims to survive; a storm does nothing that the budget leaves out"},
 	{"storm.dense", "false", "true injects several faults a second, aims them at moments, and varies the settings in vary by seed"},
-	{"storm.vary", "all that the file does not set", "the settings that a dense storm picks at random: nodes, knobs, latency, kind, keys, every, reads"},
+	{"storm.vary", "all that the file does not set", "settings that a dense storm draws: nodes, knobs, latency, kind, keys, every, reads"},
 	{"storm.families", "all within the budget", "a list of families of faults, such as [partition, crash]"},
 	{"storm.roles", "all", "a list of the roles that faults can select, such as [leader]"},
 	{"storm.faults", span(faults.DefaultStorm.MinFaults, faults.DefaultStorm.MaxFaults), "the number of faults, or a range"},
