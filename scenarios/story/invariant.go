@@ -43,7 +43,8 @@ func (t *telling) invariant(c *scenarios.Result) {
 		t.end = max(t.explained, slices.MaxFunc(c.Moments, func(a, b scenarios.Moment) int { return cmp.Compare(a.Event, b.Event) }).Event)
 	}
 	for _, op := range t.report.History().Ops { // the older value may have come back
-		if op.Outcome == checker.OutcomeOK && mentionsWrite(c.Mentions, &op) && !hasMomentOf(c, &op) {
+		isAddition := op.Op == "add" || op.Op == "add-and-get" // it overwrites no value
+		if op.Outcome == checker.OutcomeOK && !isAddition && mentionsWrite(c.Mentions, &op) && !hasMomentOf(c, &op) {
 			w := &t.named([]checker.Operation{op})[0]
 			t.say(73, op.ReturnEvent, nil, "%s %s.", w.Client, does(w))
 		}
