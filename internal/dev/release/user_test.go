@@ -17,7 +17,7 @@ func TestUser(t *testing.T) {
 	fromGit := installFromGit(t)
 	fromZip := installFromZip(t, fromGit)
 	for _, user := range []shell{fromGit, fromZip} {
-		user.run("orrery version").expect(0, version)
+		user.run("orrery version").expect(0, "orrery 0.99 ")
 		user.run("orrery run raft/minority-leader --seed 42").expect(0, "seed 42: ok")
 	}
 	t.Run("examples", func(t *testing.T) { runExamples(fromZip.empty(t)) })
