@@ -5,6 +5,7 @@ import (
 
 	"github.com/orrery-sim/orrery/internal/base/exchange"
 	"github.com/orrery-sim/orrery/internal/base/secret"
+	"github.com/orrery-sim/orrery/internal/base/statement"
 )
 
 // namingFields are the fields of a report with names, by which code finds its parts. No program can put a secret into them.
@@ -21,7 +22,7 @@ func (r *Report) mask(mask func(string) string) {
 	*r = secret.In(*r, mask, namingFields...)
 	r.Command, r.Knobs = command, secret.In(knobs, secret.Passwords)
 	for i := range r.Checks {
-		r.Checks[i].Mentions = maskAnswers(r.Checks[i].Mentions, mask)
+		r.Checks[i].Mentions = maskMentions(r.Checks[i].Mentions, mask)
 	}
 	r.doubt = mask(r.doubt)
 	r.results = secret.In(r.results, mask, namingFields...)
@@ -30,12 +31,16 @@ func (r *Report) mask(mask func(string) string) {
 	r.remarks.point = secret.In(r.remarks.point, mask, namingFields...)
 }
 
-// maskAnswers hides the secrets in the values of a verdict that stories quote. JSON does not show them, so [secret.In] passes over them.
-func maskAnswers(mentions []any, mask func(string) string) []any {
+// maskMentions hides the secrets in the answers and rows of a verdict, which stories quote. [secret.In] skips the field Mentions,
+// because JSON does not show it.
+func maskMentions(mentions []any, mask func(string) string) []any {
 	mentions = slices.Clone(mentions)
 	for i, v := range mentions {
-		if w, ok := v.(exchange.Wrong); ok {
-			mentions[i] = w.Masked(mask)
+		switch v := v.(type) {
+		case exchange.Wrong:
+			mentions[i] = v.Masked(mask)
+		case statement.Row:
+			mentions[i] = secret.In(v, mask, "Server", "Client")
 		}
 	}
 	return mentions

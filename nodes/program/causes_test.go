@@ -109,3 +109,15 @@ func TestStoryNamesAnUnfinishedStatement(t *testing.T) {
 	r := firstViolation(t, c.text(withDatabase), nil)
 	mustMatch(t, r.Story.String(), `api runs UPDATE stock SET n = -1; .* on db, which commits before it ends\.\n.*n=-1\.\n$`)
 }
+
+func TestUnfinishedStatementShowsNoSecret(t *testing.T) {
+	needsServers(t)
+	const withToken = "compose: [testdata/puppet/compose.yaml, testdata/puppet/token.yaml]\nprograms: {api: {args: %s}}"
+	c := puppetCase{
+		routes: "START => sql CREATE TABLE stock AS SELECT 3 AS n\n" +
+			"/ => sql UPDATE stock SET n = -1; COMMIT; UPDATE stock SET n = length('$token')",
+		file: "users: {buy: POST :80/}\nalways: {enough: SELECT * FROM stock WHERE n < 0}",
+	}
+	r := firstViolation(t, c.text(withToken), nil)
+	mustMatch(t, r.Story.String(), `length\('\*\*\*'\) on db, which commits before it ends`)
+}

@@ -3,7 +3,7 @@
 //	POST /pay => if restarted => say 500 broken => say 200 {"paid": true}
 //
 // The route START runs before the service listens. In a step, $key is the last part of the path, $body is the request,
-// and $value is what a step put has stored for the key.
+// $value is what a step put has stored for the key, and $token is the variable API_TOKEN.
 package main
 
 import (
@@ -64,7 +64,8 @@ func must(err error) {
 func perform(steps []string, key, body string) (status int, text string) {
 	for i := 0; i < len(steps); i++ {
 		stored, known := values.Load(key)
-		step := strings.NewReplacer("$key", key, "$body", body, "$value", fmt.Sprint(stored)).Replace(steps[i])
+		placeholders := strings.NewReplacer("$key", key, "$body", body, "$value", fmt.Sprint(stored), "$token", os.Getenv("API_TOKEN"))
+		step := placeholders.Replace(steps[i])
 		verb, rest, _ := strings.Cut(step, " ")
 		first, second, _ := strings.Cut(rest, " ")
 		var err error
