@@ -43,8 +43,7 @@ func (t *telling) invariant(c *scenarios.Result) {
 		t.end = max(t.explained, slices.MaxFunc(c.Moments, func(a, b scenarios.Moment) int { return cmp.Compare(a.Event, b.Event) }).Event)
 	}
 	for _, op := range t.report.History().Ops { // the older value may have come back
-		isAddition := op.Op == "add" || op.Op == "add-and-get" // it overwrites no value
-		if op.Outcome == checker.OutcomeOK && !isAddition && mentionsWrite(c.Mentions, &op) && !hasMomentOf(c, &op) {
+		if op.Outcome == checker.OutcomeOK && mentionsWrite(c.Mentions, &op) {
 			w := &t.named([]checker.Operation{op})[0]
 			t.say(73, op.ReturnEvent, nil, "%s %s.", w.Client, does(w))
 		}
@@ -84,13 +83,6 @@ func (t *telling) invariant(c *scenarios.Result) {
 			t.say(80, last.Number, nil, "%s.", record.Headline(last))
 		}
 	}
-}
-
-// hasMomentOf reports whether a moment of the check already tells a write with its client.
-func hasMomentOf(c *scenarios.Result, write *checker.Operation) bool {
-	return slices.ContainsFunc(c.Moments, func(m scenarios.Moment) bool {
-		return slices.Contains(ofType[string](m.Mentions()), write.Client) && slices.Contains(ofType[checker.Value](m.Mentions()), write.Input)
-	})
 }
 
 // isBystander reports whether a fault cannot explain the broken rule: it begins later and stops no node, it

@@ -34,8 +34,9 @@ func identifiers(values []any) (list []string) {
 	return slices.DeleteFunc(list, duration.MatchString)
 }
 
-// mentionsWrite reports whether some values have the key of an operation, and the value that it leaves behind.
+// mentionsWrite reports whether an operation sets a key, and some values have both that key and its new value.
 func mentionsWrite(values []any, op *checker.Operation) bool {
-	return !op.Input.IsNil() && slices.Contains(ofType[string](values), op.Key) &&
+	setsKey := (op.Op == "write" || op.Op == "cas") && !op.Input.IsNil()
+	return setsKey && slices.Contains(ofType[string](values), op.Key) &&
 		slices.Contains(ofType[checker.Value](values), written(op.Op, op.Input))
 }
