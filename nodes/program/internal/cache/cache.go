@@ -74,9 +74,9 @@ func (a Area) open() (string, error) {
 // A checksum has to find damage, not forgery. This one takes a few milliseconds for 100 MB.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// headerOf returns the first line of a file in the cache.
-func headerOf(content []byte) []byte {
-	return fmt.Appendf(nil, "%d %08x", len(content), crc32.Checksum(content, castagnoli))
+// headerOf returns the first line of a file in the cache. It has the name, so that the copy of another entry counts as damaged too.
+func headerOf(name string, content []byte) []byte {
+	return fmt.Appendf(nil, "%q %d %08x", name, len(content), crc32.Checksum(content, castagnoli))
 }
 
 // Read returns what [Area.Write] has stored under a name. It reports false if the entry is missing or damaged.
@@ -87,7 +87,7 @@ func (a Area) Read(name string) (content []byte, ok bool) {
 	}
 	whole, err := os.ReadFile(path)
 	header, content, _ := bytes.Cut(whole, []byte("\n"))
-	if err != nil || !bytes.Equal(header, headerOf(content)) {
+	if err != nil || !bytes.Equal(header, headerOf(name, content)) {
 		return nil, false
 	}
 	touch(path)
@@ -106,7 +106,7 @@ func (a Area) Write(name string, content []byte) error {
 		return err
 	}
 	defer remove(f.Name())
-	_, headerErr := f.Write(append(headerOf(content), '\n'))
+	_, headerErr := f.Write(append(headerOf(name, content), '\n'))
 	_, err = f.Write(content)
 	if err := errors.Join(headerErr, err, f.Close()); err != nil {
 		return err

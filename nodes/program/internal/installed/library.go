@@ -64,18 +64,15 @@ func compileLibrary() ([]byte, error) {
 	return library, nil
 }
 
-// cached returns an entry of the cache. It builds one that is missing or damaged. An entry begins with its name, so that the
-// copy of another entry counts as damaged too.
+// cached returns an entry of the cache. It builds one that is missing or damaged.
 func cached(name string, build func() ([]byte, error)) ([]byte, error) {
-	label := []byte(name + "\n")
-	entry, _ := cache.Servers.Read(name)
-	if content, ok := bytes.CutPrefix(entry, label); ok {
+	if content, ok := cache.Servers.Read(name); ok {
 		return content, nil
 	}
 	content, err := build()
 	if err != nil {
 		return nil, err
 	}
-	_ = cache.Servers.Write(name, append(label, content...)) // at worst, the next command builds it again
+	_ = cache.Servers.Write(name, content) // at worst, the next command builds it again
 	return content, nil
 }
