@@ -106,10 +106,11 @@ func (s *session) Do(p *sim.Proc, op workload.Op, timeout time.Duration) (checke
 	if err == nil {
 		err = exchange.StatusError{Status: status, Body: body}
 	}
-	ofBoth.add(p, result, exchange.Describe(err))
 	p.SetErr(err)
-	ofRequest.add(p, failed, exchange.Describe(err))
-	ofServer.add(p, failed, exchange.Describe(err))
+	what := exchange.Describe(err)
+	ofBoth.add(p, result, what)
+	ofRequest.add(p, failed, what)
+	ofServer.add(p, failed, what)
 	s.at++
 	if reads || isRefused {
 		return checker.Nil, checker.OutcomeFailed

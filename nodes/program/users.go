@@ -244,13 +244,11 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 		}
 		u.asked = sim.Pick(p.Rand("users"), s.servers(u.all.Running))
 		if status, body, err = u.send(p, s, values, try, timeout); err != nil {
-			u.all.tallies.of(u.asked).add(p, failed, err.Error())
-			u.all.tallies.of(requestAt{s.request, u.asked}).add(p, failed, err.Error())
+			u.countAtServer(p, s, failed, err)
 			continue
 		}
 		temporary := status >= 500 || status == 408 || status == 429
-		u.all.tallies.of(u.asked).add(p, s.serverResult(status), statusText(status, body))
-		u.all.tallies.of(requestAt{s.request, u.asked}).add(p, s.serverResult(status), statusText(status, body))
+		u.countAtServer(p, s, s.serverResult(status), exchange.StatusError{Status: status, Body: body})
 		if status/100 == 2 || slices.Contains(s.expect, status) || s.isJudged() && !temporary {
 			return status, body, nil
 		}
@@ -260,6 +258,16 @@ func (u *user) try(p *sim.Proc, s *step, values map[string]string, timeout time.
 		}
 	}
 	return status, body, err
+}
+
+// countAtServer adds a try to the tallies of the server that got it. The error describes the try, unless it has passed.
+func (u *user) countAtServer(p *sim.Proc, s *step, r result, err error) {
+	what := ""
+	if r != passed {
+		what = exchange.Describe(err)
+	}
+	u.all.tallies.of(u.asked).add(p, r, what)
+	u.all.tallies.of(requestAt{s.request, u.asked}).add(p, r, what)
 }
 
 // serverResult says what a status shows of the server that has answered. A standby deliberately answers 503.
