@@ -19,16 +19,11 @@ import (
 )
 
 // plainRequests returns the HTTP requests of a workload whose operations have no model, or nil.
-func (d *deployment) plainRequests(kind string) (list []*request) {
-	for _, j := range d.users {
-		for _, s := range j.steps {
-			list = append(list, s.request)
-		}
-	}
+func (d *deployment) plainRequests(kind string) []*request {
 	if kind == "request" && d.http["get"] != nil {
 		return []*request{d.http["get"], d.http["post"]}
 	}
-	return list
+	return d.stepRequests()
 }
 
 // name returns a request as the file writes it, without its body.

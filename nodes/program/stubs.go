@@ -268,7 +268,7 @@ func (x *route) countSuccess(p *sim.Proc) {
 // limit counts a successful call, and fails if there are too many like it. The query is no part of the path, since a retry
 // can have another one.
 func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body string) {
-	what := request.Method + " " + (&url.URL{Path: request.URL.Path}).EscapedPath()
+	what := request.Method + " " + pathOf(request)
 	key := stubKey{x, x.subject(request, body)}
 	if x.per != "" {
 		value, found := x.perValue(request, body)
@@ -291,9 +291,12 @@ func (s *stubState) limit(p *sim.Proc, x *route, request *http.Request, body str
 	}
 }
 
+// pathOf returns the path of a request in one spelling, however the caller has escaped it.
+func pathOf(request *http.Request) string { return (&url.URL{Path: request.URL.Path}).EscapedPath() }
+
 // subject returns the same text for all calls that at-most counts together.
 func (x *route) subject(request *http.Request, body string) string {
-	path := (&url.URL{Path: request.URL.Path}).EscapedPath()
+	path := pathOf(request)
 	if x.per == "" {
 		return path
 	}

@@ -157,6 +157,11 @@ func (d *deployment) requests() (list []*request) {
 	for _, name := range d.operations() {
 		list = append(list, d.http[name])
 	}
+	return append(list, d.stepRequests()...)
+}
+
+// stepRequests returns the requests of the field users.
+func (d *deployment) stepRequests() (list []*request) {
 	for _, j := range d.users {
 		for _, s := range j.steps {
 			list = append(list, s.request)

@@ -1,6 +1,10 @@
 package reference
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/orrery-sim/orrery/internal/base/words"
+)
 
 // A Word is an entry of the glossary. Orrery's reports and its manual use it in this meaning only.
 type Word struct {
@@ -13,21 +17,11 @@ type Word struct {
 func Define(term string) (Word, bool) {
 	term = strings.ToLower(term)
 	for _, w := range Glossary {
-		if term == w.Name || term == plural(w.Name) {
+		if term == w.Name || term == words.Noun(2, w.Name) {
 			return w, true
 		}
 	}
 	return Word{}, false
-}
-
-func plural(name string) string {
-	switch {
-	case strings.HasSuffix(name, "y"):
-		return strings.TrimSuffix(name, "y") + "ies"
-	case strings.HasSuffix(name, "ch"), strings.HasSuffix(name, "sh"):
-		return name + "es"
-	}
-	return name + "s"
 }
 
 // Glossary is the source of both orrery explain and docs/concepts/glossary.md. It is sorted by name.

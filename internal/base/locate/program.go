@@ -47,7 +47,7 @@ func File(path, file string) string {
 
 // nearFile looks for a program beside a file and above it. It does not leave the file's repository.
 func nearFile(path, file string) (string, bool) {
-	for dir := filepath.Dir(file); isFolder(dir); dir = filepath.Join(dir, "..") {
+	for dir := filepath.Dir(file); IsFolder(dir); dir = filepath.Join(dir, "..") {
 		if candidate := filepath.Join(dir, path); isProgram(candidate) {
 			return candidate, true
 		}

@@ -23,7 +23,7 @@ const sourcesFormat = `{{if and .Module (or .Module.Main .Module.Replace (not .M
 func NoteSource(program string, tags ...string) error {
 	program = absolute(program)
 	inputs.Note(program)
-	if !isFolder(program) {
+	if !IsFolder(program) {
 		return nil
 	}
 	return inputs.NoteLater(func() ([]string, error) { return sourceOf(program, tags) })
@@ -47,7 +47,8 @@ func sourceOf(program string, tags []string) (paths []string, err error) {
 	return paths, nil
 }
 
-func isFolder(path string) bool {
+// IsFolder reports whether a path leads to a folder.
+func IsFolder(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()
 }

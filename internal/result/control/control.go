@@ -107,14 +107,10 @@ func (t *trial) run(ctx context.Context, proof scenarios.Sweep, seed uint64) {
 	o := proof.Options
 	o.Seed, o.Context = seed, ctx
 	o.Observe = func(r *scenarios.Run) { after = t.Plant(r) }
-	r, err := scenarios.NewRun(proof.Scenario, o)
-	if err != nil { // the proof has run this seed, so the machine has changed since
-		t.spoiled = "a run could not begin"
-		return
-	}
-	defer r.Close()
-	report := r.Execute(func() bool { return ctx.Err() != nil })
+	report, _ := scenarios.Execute(ctx, proof.Scenario, o) // the cases below tell its errors apart
 	switch {
+	case report == nil: // the proof has run this seed, so the machine has changed since
+		t.spoiled = "a run could not begin"
 	case ctx.Err() != nil:
 	case report.Hash == "": // the process that hangs may still change what the control has counted
 		t.runs++

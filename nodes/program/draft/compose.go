@@ -3,13 +3,13 @@ package draft
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/orrery-sim/orrery/internal/base/escape"
 	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/locate"
 	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
 
@@ -33,7 +33,7 @@ func forCompose(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !isFolder(path) {
+	if !locate.IsFolder(path) {
 		folder = filepath.Dir(folder)
 	}
 	l := &lines{}
@@ -63,11 +63,6 @@ func forCompose(path string) ([]byte, error) {
 	l.add("storm: {dense: true, budget: {down: 1, loss: 10%, delay: 200ms}, for: 100ms-2s}", "random faults")
 	l.add("run: 5s", "")
 	return l.text(), nil
-}
-
-func isFolder(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && info.IsDir()
 }
 
 func plainOrQuoted(path string) string {

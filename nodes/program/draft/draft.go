@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/orrery-sim/orrery/internal/base/format"
+	"github.com/orrery-sim/orrery/internal/base/locate"
 	"github.com/orrery-sim/orrery/internal/base/textfile"
 	"github.com/orrery-sim/orrery/internal/importer/compose"
 )
@@ -27,7 +28,7 @@ func Scenario(paths ...string) ([]byte, error) {
 		return nil, nil
 	}
 	path := paths[0]
-	if !isFolder(path) && compose.IsProject(path) {
+	if !locate.IsFolder(path) && compose.IsProject(path) {
 		return forCompose(path)
 	}
 	if textfile.Ext(path) == ".wasm" {
