@@ -45,7 +45,7 @@ var jsonNotes = map[string]string{
 	"scenarios.Claim.Runs":             "in a sweep, the number of runs that tested the claim",
 	"scenarios.Claim.Seed":             "in a sweep, the seed to which the reason refers",
 	"scenarios.Report.Claims":          "all claims of the scenario; those with 0 chances are untested",
-	"scenarios.Summary.Claims":         "the claims of all seeds together; in a proof, only the runs that count add chances",
+	"scenarios.Summary.Claims":         "each claim, with its chances summed over all seeds; a proof sums only the runs that count",
 	"scenarios.Coverage.Chances":       "the chances in all runs together; 0 if the check does not count them",
 	"scenarios.ErrorCount":             "The operations that ended with one error.",
 	"scenarios.ErrorCount.Longest":     "the longest time that a client waited for this error",

@@ -86,7 +86,7 @@ func (p *Plan) checkForeseen(f Fault) error {
 	return nil
 }
 
-// Moved returns the message that a move of the plan has last acted on, or false if there is none.
+// Moved returns the last message that a move has dropped, delivered or held. It reports false if the move has hit no message.
 func (p *Plan) Moved(move Action) (Sent, bool) {
 	if p.mail == nil {
 		return Sent{}, false
@@ -151,7 +151,7 @@ func (a Action) runMove(r *faultRun, s *scope, then func(done bool)) {
 	}
 }
 
-// runOn makes a move with a message that has been sent.
+// runOn drops, delivers or holds a message that has already been sent.
 func (a Action) runOn(sent Sent, r *faultRun, s *scope, then func(done bool)) {
 	found := &resolved{entry: lookup(a.Name), action: a, message: sent}
 	if _, single := r.fault.Step.(Action); single {

@@ -139,7 +139,7 @@ func (c Comparison) Run(ctx context.Context) (*Table, error) {
 	return q.table(), nil
 }
 
-// withOneFile returns variants in which those of one scenario run the same file, so that only their settings differ.
+// withOneFile gives all variants of a scenario the same scenario file, so that only their settings differ.
 func withOneFile(list []Variant) []Variant {
 	options := map[*scenarios.Scenario][]scenarios.Options{}
 	for _, v := range list {

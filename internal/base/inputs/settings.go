@@ -37,7 +37,7 @@ func Root(folder string) string {
 	return folder
 }
 
-// Outside returns those of some existing paths that lead out of a folder, also through a link. Each is seen from that folder.
+// Outside returns the paths that lead out of root, directly or through a symbolic link. The results are relative to root.
 func Outside(root string, paths []string) (outside []string) {
 	root = Resolved(root)
 	for _, path := range paths {

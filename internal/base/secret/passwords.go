@@ -16,8 +16,8 @@ var (
 	ofMySQL   = regexp.MustCompile(`[\w.-]*:([^/].*)$`) // the text before @tcp( in ann:password@tcp(db)
 )
 
-// findPasswords returns the places of the passwords in URLs and in addresses of MySQL. In a binary message, nothing tells where a
-// query ends, so only a [Set] that knows the password finds it there.
+// findPasswords returns the positions of passwords in URLs and MySQL DSNs. In a binary message, the end of a query string is
+// unknown. So it skips query strings there, and only a [Set] that knows the password can find it.
 func findPasswords(text string, isMessage bool) (found []span) {
 	if !strings.Contains(text, "://") && !strings.Contains(text, "@tcp(") {
 		return nil

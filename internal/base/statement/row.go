@@ -17,7 +17,7 @@ type Row struct {
 	During Unfinished // the statement in whose middle it was committed
 }
 
-// Unfinished is a statement that has no answer yet. Without a text, there is none.
+// Unfinished is a statement that has no answer yet. If Text is empty, no statement is running.
 type Unfinished struct{ Client, Text string }
 
 // String renders "id=7, stock=-1", with the beginnings of long values.

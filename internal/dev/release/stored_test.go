@@ -21,7 +21,7 @@ import (
 
 const stored = "testdata/stored/"
 
-// TestStoredScenarios runs the scenario files of each release. Outcomes and hashes are those that 0.2 or 0.3 prints.
+// TestStoredScenarios runs the scenario files of each release. The expected outcomes and hashes come from 0.2 and 0.3.
 // A hash may move only with the correction of a wrong result.
 func TestStoredScenarios(t *testing.T) {
 	for _, c := range []struct{ file, outcome, hash string }{

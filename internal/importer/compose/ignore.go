@@ -20,7 +20,7 @@ type ignored struct {
 	patterns *patternmatcher.PatternMatcher
 }
 
-// readIgnored reads the file .dockerignore of a build. As in Docker, a file for one Dockerfile replaces that of the context.
+// readIgnored reads the file .dockerignore of a build. As in Docker, Dockerfile.dockerignore takes precedence.
 func (r *Reader) readIgnored(b *types.BuildConfig) (*ignored, error) {
 	for _, path := range []string{within(b.Context, b.Dockerfile) + ".dockerignore", within(b.Context, ".dockerignore")} {
 		text, err := r.read(path)

@@ -114,7 +114,7 @@ func sketch(project *types.Project, name string) *Sketch {
 	return s
 }
 
-// addFields notes the fields of the merged service, and those that [forOutline] has taken out.
+// addFields notes the place of each field of the service, including the fields that [forOutline] has removed.
 func (s *Sketch) addFields(r *Reader, services map[string]any) {
 	var add func(value any, path ...string)
 	add = func(value any, path ...string) {

@@ -81,7 +81,7 @@ type trial struct {
 	scenarios.Control
 	runs, candidates int
 
-	// These count only runs that have passed or were noticed.
+	// The next fields count only runs that passed, or in which a check noticed the planted fault.
 	hitRuns, hits, harmless int
 	note                    string
 	unless                  string // "" as soon as one run is without doubt

@@ -24,7 +24,7 @@ func (list Errors) Has(n *yaml.Node) bool {
 	return slices.ContainsFunc(list, func(e *textfile.Error) bool { return e.Line == n.Line && e.Column == n.Column })
 }
 
-// Joined returns all errors in the order of the file, or nil if there is none.
+// Joined returns all errors as one, sorted by line and column. An empty list gives nil.
 func (list Errors) Joined() error {
 	byPlace := func(a, b *textfile.Error) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))

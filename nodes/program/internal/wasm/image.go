@@ -1,7 +1,7 @@
 package wasm
 
 // This file has the files of a container's image and of its mounts. As with overlayfs, they lie below the disk, and the first
-// change copies one up. So a file that the program never opens causes no event, and cannot change a run.
+// write to a file copies it to the disk. So a file that the program never opens causes no event, and cannot change a run.
 
 import (
 	"maps"
